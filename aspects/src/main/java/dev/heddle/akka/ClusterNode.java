@@ -108,17 +108,20 @@ final class ClusterNode extends NodeSlot implements Wire {
         if (!applicationConfig.equals(given)) {
             given = applicationConfig;
             config = cluster.config().withFallback(applicationConfig).resolve();
-            List<String> seeds = config.getConfig("akka").getStringList("cluster.seed-nodes");
-            int index = node().index();
-            String clusterName = seeds.isEmpty() ? name : AddressFromURIString.parse(seeds.get(0)).system();
-            address = index < seeds.size()
-                    ? AddressFromURIString.parse(seeds.get(index))
-                    : new Address("akka", clusterName, name(), PORT);
+            cluster.assignAddresses(config.getConfig("akka").getStringList("cluster.seed-nodes"), name);
             config = ConfigFactory.parseString("akka { remote.artery.canonical { hostname = \""
                     + address.host().get() + "\", port = " + address.port().get() + " } }").withFallback(config);
             configResults = null;
         }
         return config;
+    }
+
+    /** Takes the address of the seed node with the same index or, if there is none, derives it from the name. */
+    void assignAddress(List<String> seeds, String systemName) {
+        String clusterName = seeds.isEmpty() ? systemName : AddressFromURIString.parse(seeds.get(0)).system();
+        address = node().index() < seeds.size()
+                ? AddressFromURIString.parse(seeds.get(node().index()))
+                : new Address("akka", clusterName, name(), PORT);
     }
 
     /** Called when the application has created its actor system. */
@@ -179,6 +182,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     /** Forgets the last execution. */
     void reset() {
         durableData.clear();
+        system = null;
     }
 
     SystemController controller() {

@@ -95,6 +95,11 @@ final class ClusterSystem extends ScenarioSystem {
         orchestrator.restart(node);
     }
 
+    /** Gives all nodes their addresses, since a node can be mentioned before it starts. */
+    void assignAddresses(List<String> seeds, String systemName) {
+        nodes.forEach(node -> node.assignAddress(seeds, systemName));
+    }
+
     /** Returns the node at an address, or null. */
     ClusterNode at(Address address) {
         for (ClusterNode node : nodes) {

@@ -58,12 +58,17 @@ final class Orchestrator {
                     node.run(() -> Cluster.get(node.system()).joinSeedNodes(members));
                     discover(node, JOIN_SECONDS);
                     return;
-                } else if (node == nodes.get(0) && reached.size() == nodes.size() - 1) {
+                } else if (node == nodes.get(0) && reached.size() == deployed() - 1) {
                     node.run(() -> Cluster.get(node.system()).join(node.address()));
                 }
                 discover(node);
             }
         });
+    }
+
+    /** Returns the number of nodes without those that a scale-out has not added yet. */
+    private long deployed() {
+        return world.nodes().stream().filter(node -> !node.reserved()).count();
     }
 
     private boolean reaches(ClusterNode node, ClusterNode other) {

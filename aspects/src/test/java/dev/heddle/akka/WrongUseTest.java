@@ -33,7 +33,7 @@ class WrongUseTest {
             a command that is null | a command for counter is null; return a message
             an unknown fault | unknown fault 'crahs'; did you mean crash? (known: crash, recover, partition, sever, \
             reset, drop, duplicate, exception, storage, skew, corrupt, service, delay, \
-            pause, shutdown, slow-service, outage)
+            pause, shutdown, slow-service, outage, scale-out)
             a service without an interface | a stand-in needs an interface, and java.util.ArrayList is a class; put \
             an interface between the actors and the service
             a property that throws | the invariant small threw java.lang.IndexOutOfBoundsException: Index: 1 Size: 1

@@ -31,7 +31,7 @@ class ListCommandTest {
                 "  faults on fifo: none",
                 "  faults on udp: drop",
                 "faults: crash, recover, partition, sever, reset, drop, duplicate, exception, storage, skew,"
-                        + " corrupt, service, delay, pause, shutdown, slow-service, outage")) {
+                        + " corrupt, service, delay, pause, shutdown, slow-service, outage, scale-out")) {
             assertTrue(ran.out().lines().anyMatch(line::equals), line + " is missing in " + ran.out());
         }
         assertTrue(ran.out().contains("\nstrategy random: "), ran.out());

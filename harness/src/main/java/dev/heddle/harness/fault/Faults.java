@@ -37,7 +37,8 @@ public final class Faults {
             Pause.KIND,
             Shutdown.KIND,
             SlowService.KIND,
-            Outage.KIND);
+            Outage.KIND,
+            ScaleOut.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
                     Stream.of(Command.VERB, Settle.VERB, End.VERB),

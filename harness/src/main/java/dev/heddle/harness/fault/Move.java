@@ -52,6 +52,11 @@ public abstract class Move {
         return List.of();
     }
 
+    /** Returns the actions that happen before the first node starts. */
+    public List<Action> beforeBoot(World world, Rng rng) {
+        return List.of();
+    }
+
     /** Returns the number of actions that are possible now. Called at every step. */
     public abstract int count(World world);
 

@@ -24,7 +24,8 @@ public record Recover(String node) implements NodeAction {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new Recover(world.nodeThatIs(false, i).name());
+            Node node = world.nodeThatIs(false, i);
+            return node.reserved() ? null : new Recover(node.name());
         }
     };
     /** The fault as listed in {@link Faults}. */

@@ -1,6 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.fault.ScaleOut;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.Action;
@@ -78,6 +79,8 @@ public final class InSimulatedTime implements Strategy {
         Action action = strategy.choose(world);
         if (action == null || action instanceof Boot) {
             return action;
+        } else if (action instanceof ScaleOut.Reserve) {
+            return new At.Intervention(0, action);
         }
         long pause = (long) pauses.next(rng);
         long from = next != null && rng.chance(BEFORE_EVENT)

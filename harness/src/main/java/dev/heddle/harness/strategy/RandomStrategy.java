@@ -26,6 +26,7 @@ final class RandomStrategy implements Strategy {
     private final double[] chances;
     /** The actions that follow at the same moment. */
     private final Deque<Action> atOnce = new ArrayDeque<>();
+    private boolean begun;
     private int booted;
 
     RandomStrategy(FuzzSettings settings, Rng rng, DeliveryPolicies.Kind kind) {
@@ -47,14 +48,20 @@ final class RandomStrategy implements Strategy {
 
     @Override
     public Action choose(World world) {
-        while (booted < world.size()) {
-            Node node = world.nodes().get(booted++);
-            if (node.incarnation() == 0) {
-                return new Boot(node.name());
+        if (!begun && world.deliveries() == 0) {
+            for (Move move : moves) {
+                atOnce.addAll(move.beforeBoot(world, rng));
             }
         }
+        begun = true;
         if (atOnce()) {
             return atOnce.remove();
+        }
+        while (booted < world.size()) {
+            Node node = world.nodes().get(booted++);
+            if (node.incarnation() == 0 && !node.reserved()) {
+                return new Boot(node.name());
+            }
         }
         Action action = null;
         weigh(world);

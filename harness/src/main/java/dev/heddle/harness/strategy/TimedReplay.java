@@ -2,10 +2,12 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.End;
+import dev.heddle.harness.fault.ScaleOut;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Match;
+import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +32,11 @@ public final class TimedReplay implements Strategy {
 
     @Override
     public Action choose(World world) {
-        if (booted < world.size()) {
-            return new Boot(world.name(booted++));
+        while (booted < world.size() && !reservesNext(world)) {
+            Node node = world.nodes().get(booted++);
+            if (node.incarnation() == 0 && !node.reserved()) {
+                return new Boot(node.name());
+            }
         }
         while (next < events.size() && divergence == null) {
             At event = (At) events.get(next);
@@ -55,6 +60,12 @@ public final class TimedReplay implements Strategy {
             }
         }
         return null;
+    }
+
+    /** Returns true if the next event keeps a node from starting. */
+    private boolean reservesNext(World world) {
+        return next < events.size() && events.get(next).atNanos() == 0
+                && At.plain(events.get(next)) instanceof ScaleOut.Reserve reserve && reserve.possible(world);
     }
 
     /** Returns the event that was not possible, or null. */

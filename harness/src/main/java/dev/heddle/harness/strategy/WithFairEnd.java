@@ -34,7 +34,9 @@ public final class WithFairEnd implements Strategy {
 
     @Override
     public Action choose(World world) {
-        Action chosen = world.deliveries() >= deliveries ? null : before.choose(world);
+        // A schedule in simulated time does not list boots, so its replay could not settle between two of them.
+        boolean booting = world.simulated() && world.deliveries() < world.size();
+        Action chosen = world.deliveries() >= deliveries && !booting ? null : before.choose(world);
         return chosen == null ? settle : chosen;
     }
 

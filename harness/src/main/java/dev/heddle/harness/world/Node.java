@@ -12,6 +12,7 @@ public final class Node {
     private Endpoint endpoint;
     private int incarnation;
     private boolean up;
+    private boolean reserved;
     private Object handle;
     private long tearing;
     /** The time until which the node handles nothing. */
@@ -48,6 +49,16 @@ public final class Node {
     /** Returns true from a start to the next crash. A node that is down has no effect on others. */
     public boolean up() {
         return up;
+    }
+
+    /** Returns true if the node did not start with the other nodes, and has not been added yet. */
+    public boolean reserved() {
+        return reserved;
+    }
+
+    /** Keeps the node from starting with the other nodes. */
+    public void reserve() {
+        reserved = true;
     }
 
     /** Returns the node's disk. */
@@ -97,6 +108,7 @@ public final class Node {
         endpoint = fresh;
         incarnation = 0;
         up = false;
+        reserved = false;
         handle = null;
         pausedUntilNanos = 0;
         slowCallNanos = 0;
@@ -107,6 +119,7 @@ public final class Node {
 
     void up(long seed) {
         up = true;
+        reserved = false;
         incarnation++;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;

@@ -38,7 +38,7 @@ public final class World implements Cluster {
     private final Views views = new Views();
     private TargetSystem system;
     private long seed;
-    /** The number of nodes that were started before any client sent a command. */
+    /** The number of nodes that were started before any client sent a command, or were added by a scale-out. */
     private int startedFirst;
 
     public World(WorldOptions options) {
@@ -324,11 +324,11 @@ public final class World implements Cluster {
 
     /** Boots or recovers a node. */
     public void start(Node node) {
-        nodes.up(node, seed);
-        if (node.incarnation() == 1) {
+        if (node.incarnation() == 0) {
             context.countDelivery();
-            startedFirst += clients.events().isEmpty() ? 1 : 0;
+            startedFirst += clients.events().isEmpty() || node.reserved() ? 1 : 0;
         }
+        nodes.up(node, seed);
         network.refresh();
         context.begin(node.endpoint());
         system.start(node);

@@ -176,7 +176,7 @@ class NodeFaultsTest {
         }
         assertEquals(
                 List.of("crash", "recover", "partition", "sever", "reset", "exception", "storage", "skew",
-                        "service", "delay", "pause", "shutdown", "slow-service", "outage"),
+                        "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }
 }

@@ -1,0 +1,110 @@
+package dev.heddle.harness.fault;
+
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.World;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A system starts without some of its nodes, which are added later. Exists only in simulated time. */
+public final class ScaleOut {
+    private static final Move MOVE = new Move("scale-out", 0.005, 0.25) {
+        /** Reserves the last nodes. The first node always starts, because a cluster needs its first seed node. */
+        @Override
+        public List<Action> beforeBoot(World world, Rng rng) {
+            if (!world.simulated() || world.size() < 2) {
+                return List.of();
+            }
+            return world.nodes().stream().skip(1 + rng.nextInt(world.size() - 1))
+                    .<Action>map(node -> new Reserve(node.name())).toList();
+        }
+
+        @Override
+        public int count(World world) {
+            return world.upCount() == world.size() ? 0 : reserved(world).size();
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            return new AddNode(reserved(world).get(i).name());
+        }
+    };
+
+    /** The fault as listed in {@link Faults}. */
+    public static final FaultKind KIND = new FaultKind(
+                    "scale-out",
+                    List.of(new Verb("reserve n3", (form, rest) -> new Reserve(form.name(rest))),
+                            new Verb("add n3", (form, rest) -> new AddNode(form.name(rest)))),
+                    List.of(MOVE))
+            .harsh();
+
+    private ScaleOut() {}
+
+    private static List<Node> reserved(World world) {
+        return world.nodes().stream().filter(Node::reserved).toList();
+    }
+
+    /** An event that keeps a node from starting with the other nodes. */
+    public record Reserve(String node) implements NodeAction {
+        @Override
+        public String line() {
+            return "reserve " + node;
+        }
+
+        @Override
+        public String words(UnaryOperator<String> shown) {
+            return "the system starts without " + node;
+        }
+
+        @Override
+        public boolean possible(Node own) {
+            return own.incarnation() == 0 && !own.reserved();
+        }
+
+        @Override
+        public String hindrance(World world) {
+            return "a node can be reserved only once, at 0s and before all other events";
+        }
+
+        @Override
+        public void applyTo(World world, Node own) {
+            own.reserve();
+        }
+    }
+
+    /** The first start of a reserved node. */
+    record AddNode(String node) implements NodeAction {
+        @Override
+        public String line() {
+            return "add " + node;
+        }
+
+        @Override
+        public String words(UnaryOperator<String> shown) {
+            return node + " is added";
+        }
+
+        @Override
+        public boolean ends(Event earlier) {
+            return earlier.equals(new Reserve(node));
+        }
+
+        @Override
+        public boolean possible(Node own) {
+            return own.reserved();
+        }
+
+        @Override
+        public String hindrance(World world) {
+            return node + " is not reserved; begin the schedule with 'at 0s reserve " + node + "'";
+        }
+
+        @Override
+        public void applyTo(World world, Node own) {
+            world.start(own);
+        }
+    }
+}
