@@ -74,7 +74,7 @@ public final class AkkaTarget implements Target {
      */
     AkkaTarget(Scenario scenario, ClassLoader loader) {
         Weaving.check();
-        definition = new Definition(scenario);
+        definition = Definition.of(scenario);
         commands = definition.commands();
         this.loader = loader;
         Config own = ConfigFactory.parseString(QUIET + (definition.application() == null ? ONE_SYSTEM : CLUSTER))

@@ -7,11 +7,11 @@ import java.util.List;
 
 /** The answers that clients received in one execution, read from their texts as they arrive. */
 final class AnswerHistory {
-    private final Scenario scenario;
+    private final Definition scenario;
     private final List<Object> answers = new ArrayList<>();
     private int seen;
 
-    AnswerHistory(Scenario scenario) {
+    AnswerHistory(Definition scenario) {
         this.scenario = scenario;
     }
 

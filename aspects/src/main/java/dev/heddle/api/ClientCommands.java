@@ -40,6 +40,18 @@ final class ClientCommands {
         return commands;
     }
 
+    /** Returns the command with this text, or the text itself if the commands have a syntax of their own. */
+    Object command(String text) {
+        return all() instanceof DrawnCommands drawn ? drawn.message(text) : text;
+    }
+
+    /** Returns the text of a message for the actor that receives a command. */
+    String textBeside(String command, Object message) {
+        return all() instanceof DrawnCommands drawn
+                ? drawn.write(drawn.receiver(command), message)
+                : message.toString();
+    }
+
     /** Returns the answer with this text, or the text itself if the commands have a syntax of their own. */
     Object answer(String text) {
         return all() instanceof DrawnCommands drawn ? drawn.read(text) : text;

@@ -4,41 +4,67 @@ import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.run.Preferences;
+import dev.heddle.harness.schedule.Timing;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Gives Heddle's adapter access to the settings of a {@link Scenario}. */
+/** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
+    private static final int DEFAULT_CLIENTS = 2;
     /** The default number of deliveries: about a minute and a half with three nodes. */
     private static final long CLUSTER_DELIVERIES = 5_000;
     /** The approximate time in which a cluster with default settings removes a crashed node. */
     private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
 
-    private final Scenario scenario;
+    final NodeSpecs nodes;
+    final ClientCommands commands = new ClientCommands();
+    final List<Invariant> invariants = new ArrayList<>();
+    final List<Invariant> optionalInvariants = new ArrayList<>();
+    final Map<String, Double> weights = new TreeMap<>();
+    /** Null unless the nodes are actor systems of their own. */
+    Supplier<Object> application;
+    int clients = DEFAULT_CLIENTS;
+    Set<FaultKind> tolerates = Set.of();
+    Timing timing = Timing.SIMULATED;
+    int maxCommands = Preferences.DEFAULT.commands();
+    Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
+    Duration settles = Duration.ZERO;
+    double settleShare = Preferences.DEFAULT.settleShare();
+    Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
+    Function<Object, String> messageText;
+    String config = "";
 
-    public Definition(Scenario scenario) {
-        this.scenario = scenario;
+    Definition(NodeSpecs nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Returns the settings of a scenario. */
+    public static Definition of(Scenario scenario) {
+        return scenario.definition;
     }
 
     public List<String> nodes() {
-        return scenario.nodes.names();
+        return nodes.names();
     }
 
     public ActorFactory<?> actor(String node) {
-        return scenario.nodes.get(node).actor;
+        return nodes.get(node).actor;
     }
 
     /** Returns the messages that a node's actor receives at each start. */
     public List<Function<NodeContext, Object>> firstMessages(String node) {
-        return scenario.nodes.get(node).firstMessages;
+        return nodes.get(node).firstMessages;
     }
 
     /** Returns the function that reads the state of a node from its actor; the result is null if there is none. */
     public Function<Object, NodeView> view(NodeContext node) {
-        NodeSpec<?, ?> spec = scenario.nodes.get(node.name());
+        NodeSpec<?, ?> spec = nodes.get(node.name());
         if (spec.state == null) {
             return actor -> new ActorView(actor, actor, node.incarnation());
         }
@@ -49,51 +75,50 @@ public final class Definition {
 
     /** Returns the clients' commands, or null if there are none. */
     public Commands commands() {
-        return scenario.commands.all();
+        return commands.all();
     }
 
     public int clients() {
-        return scenario.clients;
+        return clients;
     }
 
     public List<Invariant> invariants() {
-        return List.copyOf(scenario.invariants);
+        return List.copyOf(invariants);
     }
 
     public List<Invariant> optionalInvariants() {
-        return List.copyOf(scenario.optionalInvariants);
+        return List.copyOf(optionalInvariants);
     }
 
     public Duration settles() {
-        return scenario.settles;
+        return settles;
     }
 
     public Set<FaultKind> tolerates() {
-        return scenario.tolerates;
+        return tolerates;
     }
 
     public Preferences preferences() {
-        return new Preferences(scenario.timing, scenario.maxCommands, scenario.weights, scenario.maxClockSkew,
-                scenario.settleShare,
-                scenario.application == null ? Preferences.DEFAULT.maxDeliveries() : CLUSTER_DELIVERIES,
-                scenario.application == null ? Preferences.DEFAULT.reaction() : CLUSTER_REACTION);
+        return new Preferences(timing, maxCommands, weights, maxClockSkew, settleShare,
+                application == null ? Preferences.DEFAULT.maxDeliveries() : CLUSTER_DELIVERIES,
+                application == null ? Preferences.DEFAULT.reaction() : CLUSTER_REACTION);
     }
 
     public Function<Object, List<Object>> corruptions() {
-        return scenario.corruptions;
+        return corruptions;
     }
 
     public String config() {
-        return scenario.config;
+        return config;
     }
 
     /** Returns the start-up code of a cluster's nodes, or null if the nodes are actors of one system. */
     public Supplier<Object> application() {
-        return scenario.application;
+        return application;
     }
 
     /** Returns the function that renders messages in schedules, or null for the default text. */
     public Function<Object, String> messageText() {
-        return scenario.messageText;
+        return messageText;
     }
 }

@@ -27,7 +27,7 @@ final class DrawnCommands implements Commands {
     private static final int MAX_LENGTH = 100_000;
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     /** The client in commands that are created only to be written as text. */
-    private static final Client NOBODY = new Client(Nobody$.MODULE$);
+    static final Client NOBODY = new Client(Nobody$.MODULE$);
 
     private final List<CommandSource> commands;
     private final Function<Draws, ?> probe;
@@ -88,8 +88,12 @@ final class DrawnCommands implements Commands {
     @Override
     public String next(int count, Rng rng) {
         CommandSource source = commands.get(commands.size() == 1 ? 0 : rng.nextInt(commands.size()));
-        String text = write(message(source, new Draws(rng, count)));
-        return source.receiver().isEmpty() ? text : "/" + source.receiver() + " " + text;
+        return write(source.receiver(), message(source, new Draws(rng, count)));
+    }
+
+    /** Returns the text of a command for the actor with a path. */
+    String write(String receiver, Object message) {
+        return receiver.isEmpty() ? write(message) : "/" + receiver + " " + write(message);
     }
 
     private String write(Object message) {

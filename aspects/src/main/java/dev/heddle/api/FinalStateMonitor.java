@@ -12,13 +12,13 @@ import java.util.function.Predicate;
  */
 final class FinalStateMonitor implements FairEndMonitor {
     private final String id;
-    private final Scenario scenario;
+    private final Definition scenario;
     private final Predicate<States> property;
     private final boolean remembers;
     private final AnswerHistory history;
 
     /** @param remembers true to evaluate the property after each step, too, so that it can remember earlier states */
-    FinalStateMonitor(String id, Scenario scenario, Predicate<States> property, boolean remembers) {
+    FinalStateMonitor(String id, Definition scenario, Predicate<States> property, boolean remembers) {
         this.id = id;
         this.scenario = scenario;
         this.property = property;

@@ -9,12 +9,12 @@ final class ModelSpec<S> implements SequentialSpec<S> {
     /** Cached, because searches perform the same few commands repeatedly. */
     private static final int MAX_KNOWN = 1_000;
 
-    private final Scenario scenario;
+    private final Definition scenario;
     private final S initial;
     private final SequentialModel<S> model;
     private final Map<String, Object> messages = new HashMap<>();
 
-    ModelSpec(Scenario scenario, S initial, SequentialModel<S> model) {
+    ModelSpec(Definition scenario, S initial, SequentialModel<S> model) {
         this.scenario = scenario;
         this.initial = initial;
         this.model = model;

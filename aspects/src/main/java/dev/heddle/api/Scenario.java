@@ -6,7 +6,6 @@ import dev.heddle.akka.cluster.ClusterInvariants;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.invariants.FairEndMonitor;
@@ -16,10 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -47,28 +44,10 @@ import java.util.stream.IntStream;
  * <p>The methods that add something return this scenario.
  */
 public final class Scenario {
-    private static final int DEFAULT_CLIENTS = 2;
-
-    final NodeSpecs nodes;
-    final ClientCommands commands = new ClientCommands();
-    final List<Invariant> invariants = new ArrayList<>();
-    final List<Invariant> optionalInvariants = new ArrayList<>();
-    final Map<String, Double> weights = new TreeMap<>();
-    /** Null unless the nodes are actor systems of their own. */
-    Supplier<Object> application;
-    int clients = DEFAULT_CLIENTS;
-    Set<FaultKind> tolerates = Set.of();
-    Timing timing = Timing.SIMULATED;
-    int maxCommands = Preferences.DEFAULT.commands();
-    Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
-    Duration settles = Duration.ZERO;
-    double settleShare = Preferences.DEFAULT.settleShare();
-    Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
-    Function<Object, String> messageText;
-    String config = "";
+    final Definition definition;
 
     private Scenario(List<? extends NodeSpec<?, ?>> nodes) {
-        this.nodes = new NodeSpecs(nodes);
+        definition = new Definition(new NodeSpecs(nodes));
     }
 
     /**
@@ -134,8 +113,8 @@ public final class Scenario {
 
     private Scenario(int size, Supplier<Object> application) {
         this(nodes(size, i -> node("n" + i, n -> null)));
-        this.application = application;
-        invariants.addAll(ClusterInvariants.oneAtATime());
+        definition.application = application;
+        definition.invariants.addAll(ClusterInvariants.oneAtATime());
     }
 
     /**
@@ -162,14 +141,14 @@ public final class Scenario {
     /** Lets clients send commands to any node. */
     @SafeVarargs
     public final Scenario clientsSend(Function<Draws, Object>... messages) {
-        return clientsSend(nodes.all(), messages);
+        return clientsSend(definition.nodes.all(), messages);
     }
 
     /** Lets clients send commands to any of these nodes. */
     @SafeVarargs
     public final Scenario clientsSend(List<? extends NodeSpec<?, ?>> to, Function<Draws, Object>... messages) {
         for (Function<Draws, Object> message : messages) {
-            commands.add(nodes, to, (rng, client) -> message.apply(rng));
+            definition.commands.add(definition.nodes, to, (rng, client) -> message.apply(rng));
         }
         return this;
     }
@@ -186,21 +165,21 @@ public final class Scenario {
     /** Lets clients send commands that contain the address to answer to any node. */
     @SafeVarargs
     public final Scenario clientsAsk(BiFunction<Draws, Client, Object>... messages) {
-        return clientsAsk(nodes.all(), messages);
+        return clientsAsk(definition.nodes.all(), messages);
     }
 
     /** Lets clients send commands that contain the address to answer to any of these nodes. */
     @SafeVarargs
     public final Scenario clientsAsk(List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, Object>... messages) {
         for (BiFunction<Draws, Client, Object> message : messages) {
-            commands.add(nodes, to, message);
+            definition.commands.add(definition.nodes, to, message);
         }
         return this;
     }
 
     /** Sets commands that have a syntax of their own, instead of {@code clientsSend}. */
     public Scenario commands(Commands value) {
-        commands.own(value);
+        definition.commands.own(value);
         return this;
     }
 
@@ -209,7 +188,7 @@ public final class Scenario {
         if (value < 1) {
             throw new IllegalArgumentException("clients must be positive, was " + value);
         }
-        clients = value;
+        definition.clients = value;
         return this;
     }
 
@@ -218,13 +197,13 @@ public final class Scenario {
         if (value < 0) {
             throw new IllegalArgumentException("maxCommands must not be negative, was " + value);
         }
-        maxCommands = value;
+        definition.maxCommands = value;
         return this;
     }
 
     /** Adds a property that must hold after every step. It is not checked while a node that it reads is down. */
     public Scenario always(String id, Predicate<States> property) {
-        return property(new StateProperty(id, this, () -> property));
+        return property(new StateProperty(id, definition, () -> property));
     }
 
     /** Adds a property that must not hold after any step. It is not checked while a node that it reads is down. */
@@ -239,7 +218,7 @@ public final class Scenario {
      * @param within the virtual time that this may take
      */
     public Scenario eventually(String id, Duration within, Predicate<States> property) {
-        return eventually(id, within, () -> new FinalStateMonitor(id, this, property, false));
+        return eventually(id, within, () -> new FinalStateMonitor(id, definition, property, false));
     }
 
     /**
@@ -252,7 +231,7 @@ public final class Scenario {
         return eventually(id, within, () -> {
             M ofExecution = memory.get();
             return new FinalStateMonitor(
-                    id, this, states -> property.test(states.memory(ofExecution), states), true);
+                    id, definition, states -> property.test(states.memory(ofExecution), states), true);
         });
     }
 
@@ -262,12 +241,12 @@ public final class Scenario {
 
     /** Gives every execution a fair end, which is at least this long. */
     private Scenario alwaysSettles(Duration within) {
-        return settles(within.compareTo(settles) > 0 ? within : settles, 1);
+        return settles(within.compareTo(definition.settles) > 0 ? within : definition.settles, 1);
     }
 
     /** Adds a property that must hold after every step and depends on earlier ones. It may change the memory. */
     public <M> Scenario always(String id, Supplier<M> memory, BiPredicate<M, States> property) {
-        return property(new StateProperty(id, this, () -> {
+        return property(new StateProperty(id, definition, () -> {
             M ofExecution = memory.get();
             return states -> property.test(states.memory(ofExecution), states);
         }));
@@ -277,7 +256,7 @@ public final class Scenario {
         if (added.id() == null) {
             throw new IllegalArgumentException(
                     "a property has no name; the first argument of always, never and eventually must not be null");
-        } else if (invariants.stream().anyMatch(other -> added.id().equals(other.id()))) {
+        } else if (definition.invariants.stream().anyMatch(other -> added.id().equals(other.id()))) {
             throw new IllegalArgumentException(
                     "two properties are named '" + added.id() + "'; give each its own name");
         }
@@ -310,7 +289,7 @@ public final class Scenario {
      * @param command makes a command that a healthy system answers
      */
     public Scenario answersAgain(Duration within, Function<Draws, ?> command) {
-        commands.probe(command);
+        definition.commands.probe(command);
         return answersEachCommand(within);
     }
 
@@ -331,7 +310,7 @@ public final class Scenario {
      */
     public <S> Scenario linearizable(
             S initial, SequentialModel<S> model, UnaryOperator<Linearizability<S>> settings) {
-        return check(settings.apply(Linearizability.of(new ModelSpec<>(this, initial, model))));
+        return check(settings.apply(Linearizability.of(new ModelSpec<>(definition, initial, model))));
     }
 
     /** Adds the invariant {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */
@@ -349,6 +328,16 @@ public final class Scenario {
         return check(GeneralInvariants.answersAreDurable());
     }
 
+    /**
+     * Adds the invariant {@code acknowledged-commands-survive}: after all faults have ended, clients can read back the
+     * effect of every command that was acknowledged.
+     *
+     * @param within the virtual time that the system needs to recover and to answer
+     */
+    public Scenario acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
+        return alwaysSettles(within).property(new AcknowledgedCommands(definition, acknowledgements));
+    }
+
     /** Adds {@code state-survives-restart}: a node's persistent actor recovers the state that it had before a crash. */
     public Scenario stateSurvivesRestart() {
         return check(GeneralInvariants.stateSurvivesRestart());
@@ -356,13 +345,13 @@ public final class Scenario {
 
     /** Adds properties that are written as {@link Invariant}s. */
     public Scenario check(Invariant... properties) {
-        invariants.addAll(List.of(properties));
+        definition.invariants.addAll(List.of(properties));
         return this;
     }
 
     /** Adds invariants that are checked only if the user selects them. */
     public Scenario checkOnRequest(Invariant... properties) {
-        optionalInvariants.addAll(List.of(properties));
+        definition.optionalInvariants.addAll(List.of(properties));
         return this;
     }
 
@@ -377,7 +366,7 @@ public final class Scenario {
 
     /** Sets the faults that the system must tolerate; none by default. */
     public Scenario tolerates(Set<FaultKind> kinds) {
-        tolerates = Set.copyOf(kinds);
+        definition.tolerates = Set.copyOf(kinds);
         return this;
     }
 
@@ -386,7 +375,7 @@ public final class Scenario {
      * messages take the latencies of a network and timers fire when they are due.
      */
     public Scenario asynchronous() {
-        timing = Timing.ASYNCHRONOUS;
+        definition.timing = Timing.ASYNCHRONOUS;
         return this;
     }
 
@@ -395,13 +384,13 @@ public final class Scenario {
      * execution draws its own weights.
      */
     public Scenario weight(String kind, double value) {
-        weights.put(kind, value);
+        definition.weights.put(kind, value);
         return this;
     }
 
     /** Sets how far a node's clocks may be ahead or behind; half a second by default. */
     public Scenario maxClockSkew(Duration value) {
-        maxClockSkew = Objects.requireNonNull(value, "maxClockSkew");
+        definition.maxClockSkew = Objects.requireNonNull(value, "maxClockSkew");
         return this;
     }
 
@@ -410,7 +399,7 @@ public final class Scenario {
      * order in every run. By default, they are copies of a record, see {@link Corruptions#ofRecord}.
      */
     public Scenario corruptions(Function<Object, List<Object>> value) {
-        corruptions = Objects.requireNonNull(value, "corruptions");
+        definition.corruptions = Objects.requireNonNull(value, "corruptions");
         return this;
     }
 
@@ -423,19 +412,19 @@ public final class Scenario {
         if (within.isNegative() || within.toMillis() > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("settles must lie between 0 and 2^31 ms, was " + within);
         }
-        settles = within;
+        definition.settles = within;
         return this;
     }
 
     /** Sets the time to recover, and the share of executions that have a fair end (above 0, at most 1). */
     public Scenario settles(Duration within, double share) {
-        settleShare = share;
+        definition.settleShare = share;
         return settles(within);
     }
 
     /** Sets Akka's configuration in HOCON, which overrides {@code application.conf}. */
     public Scenario config(String hocon) {
-        config = Objects.requireNonNull(hocon, "hocon");
+        definition.config = Objects.requireNonNull(hocon, "hocon");
         return this;
     }
 
@@ -444,7 +433,7 @@ public final class Scenario {
      * for each distinguishable message.
      */
     public Scenario messageText(Function<Object, String> value) {
-        messageText = value;
+        definition.messageText = value;
         return this;
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  *
  * @param property returns a new function for each execution
  */
-record StateProperty(String id, Scenario scenario, Supplier<Predicate<States>> property) implements Invariant {
+record StateProperty(String id, Definition scenario, Supplier<Predicate<States>> property) implements Invariant {
     @Override
     public Monitor newMonitor() {
         return new Watch();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ScenarioTest {
     @Test
     void clientsSendCommandsToEveryNodeOfAllGroups() {
-        Definition scenario = new Definition(Scenario.of(
+        Definition scenario = Definition.of(Scenario.of(
                         List.of(node("first", n -> "no actor")), nodes(2, i -> node("n" + i, n -> "no actor")))
                 .clientsSend(rng -> "go"));
         assertEquals(List.of("first", "n1", "n2"), scenario.nodes());
@@ -21,7 +21,7 @@ class ScenarioTest {
 
     @Test
     void theFairEndLastsAsLongAsTheSlowestPropertyNeeds() {
-        Definition scenario = new Definition(Scenario.cluster(3, system -> null)
+        Definition scenario = Definition.of(Scenario.cluster(3, system -> null)
                 .eventually("slow", Duration.ofMinutes(3), states -> true)
                 .answersEachCommand(Duration.ofSeconds(30)));
         assertEquals(Duration.ofMinutes(3), scenario.settles());

@@ -30,7 +30,7 @@ class StatePropertyTest {
     }
 
     private static Monitor monitor(Scenario scenario) {
-        return scenario.invariants.get(0).newMonitor();
+        return scenario.definition.invariants.get(0).newMonitor();
     }
 
     @Test

@@ -25,6 +25,17 @@ class VerdictsTest {
     }
 
     @Test
+    void anAcknowledgedCommandThatACrashLosesIsReported() {
+        Bundled.of(Notebook.class.getName(), Notebook.LATE_SYNC).breaks("acknowledged-commands-survive", SEEDS, 200);
+    }
+
+    @Test
+    void aQueryWithAStaleAnswerIsRepeated() {
+        Bundled.of(Notebook.class.getName()).isSilent(1000);
+        Bundled.of(Notebook.class.getName()).in(Timing.ASYNCHRONOUS).isSilent(1000);
+    }
+
+    @Test
     void anEndIsJudgedIfSomeNodesShowNoView() {
         breaks(PartlyHidden.class, "always-broken", 1);
     }

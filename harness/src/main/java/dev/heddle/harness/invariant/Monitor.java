@@ -1,5 +1,7 @@
 package dev.heddle.harness.invariant;
 
+import java.util.List;
+
 /** Watches one execution for violations of an invariant, and keeps the necessary history. */
 public interface Monitor {
     /**
@@ -17,6 +19,11 @@ public interface Monitor {
      */
     default boolean awaits(Cluster cluster) {
         return false;
+    }
+
+    /** Returns the queries whose answers the monitor still awaits. Called a few times during the fair end. */
+    default List<Query> queries(Cluster cluster) {
+        return List.of();
     }
 
     /**

@@ -65,8 +65,8 @@ public final class Coordinator implements AutoCloseable {
             }
             prepare(seed);
             world.log().record(listener.recordsLog());
-            Execution execution =
-                    new Execution(new FairEndStrategy(strategy, target.workload(), monitors::await), listener);
+            Execution execution = new Execution(
+                    new FairEndStrategy(strategy, target.workload(), monitors::await, monitors::queries), listener);
             world.threads().run(execution::next);
             Outcome outcome = execution.outcome;
             monitors.end();

@@ -3,9 +3,11 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,6 +68,17 @@ final class Monitors {
             awaiting = ask(i, false, () -> monitor.awaits(cluster));
         }
         return awaiting;
+    }
+
+    /** Returns the queries whose answers the monitors still await. */
+    List<Query> queries() {
+        List<Query> queries = new ArrayList<>();
+        for (int i = 0; i < monitors.length; i++) {
+            Monitor monitor = monitors[i];
+            Cluster cluster = shown[i];
+            queries.addAll(ask(i, List.of(), () -> monitor.queries(cluster)));
+        }
+        return queries;
     }
 
     /** Returns the first violation that monitors see at the end of an execution, or null. */

@@ -4,11 +4,14 @@ import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Recover;
+import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Follows another strategy until that strategy chooses {@code settle}, and then the fixed rule of the fair end.
@@ -25,6 +28,8 @@ public final class FairEndStrategy implements Strategy {
     private final Strategy before;
     private final Workload workload;
     private final BooleanSupplier awaiting;
+    private final Supplier<List<Query>> queries;
+    private QueryRounds rounds;
     private long lastDelivery = -1;
     private int started;
     private int probes;
@@ -32,11 +37,16 @@ public final class FairEndStrategy implements Strategy {
     private Addressees probed;
     private boolean fair;
 
-    /** @param awaiting returns true while an invariant awaits something; called when nothing is pending */
-    public FairEndStrategy(Strategy before, Workload workload, BooleanSupplier awaiting) {
+    /**
+     * @param awaiting returns true while an invariant awaits something; called when nothing is pending
+     * @param queries returns the queries whose answers an invariant awaits
+     */
+    public FairEndStrategy(
+            Strategy before, Workload workload, BooleanSupplier awaiting, Supplier<List<Query>> queries) {
         this.before = before;
         this.workload = workload;
         this.awaiting = awaiting;
+        this.queries = queries;
     }
 
     @Override
@@ -59,6 +69,7 @@ public final class FairEndStrategy implements Strategy {
             lastDelivery = world.deliveries() + MAX_DELIVERIES;
             probed = new Addressees(world, workload);
             probesLeft = probed.size();
+            rounds = new QueryRounds(queries, world.nowNanos(), world.fairEnd().overNanos());
         }
         Action start = start(world);
         if (start != null) {
@@ -97,6 +108,10 @@ public final class FairEndStrategy implements Strategy {
             return new Command(Workload.PROBER, probed.inTurn(probes++).name(), probe);
         }
         Timer due = world.fairEnd().dueFirst();
+        Command query = rounds.before(due == null ? Long.MAX_VALUE : due.deadlineNanos());
+        if (query != null) {
+            return query;
+        }
         if (due == null || due.deadlineNanos() > world.fairEnd().overNanos()) {
             fair = true;
             return null;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fault.ScaleOut;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Latency;
@@ -13,6 +14,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
@@ -20,6 +22,7 @@ import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,13 +47,15 @@ class SimulatedTimeTest {
     void findsReplayFromTheirInterventions(NetworkKind network) throws Exception {
         ToyTarget target = ToyTarget.of(3, Bug.FORGETS);
         RunOptions options = RunOptions.on(network).withTiming(new Timing(Timing.Model.SIMULATED, Latency.LOSSY));
+        FuzzSettings settings = new FuzzSettings(
+                target.workload(), target.clients(), -1, Faults.with(Faults.of(network), ScaleOut.KIND), Map.of());
         int finds = 0;
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), options)) {
             for (int i = 0; i < 2000; i++) {
                 NumberedExecution execution = new NumberedExecution(1, i);
                 List<String> steps = new ArrayList<>();
                 Outcome outcome = execution.run(coordinator,
-                        Strategies.all().get(0).create(target.settings(network), execution.rng()),
+                        Strategies.all().get(0).create(settings, execution.rng()),
                         new TraceWriter(steps::add));
                 if (outcome instanceof Outcome.Violated violated) {
                     finds++;
@@ -93,6 +98,17 @@ class SimulatedTimeTest {
                 """));
         assertFalse(String.join("\n", lines).contains("deliver n1 -> n2"));
         assertTrue(String.join("\n", lines).contains("deliver n1 -> n3"));
+    }
+
+    @Test
+    void aReservedNodeGetsNoMessagesUntilItIsAdded() {
+        String[] trace = String.join("\n", trace(schedule("""
+                at 0s reserve n3
+                at 2s add n3
+                at 5s end
+                """))).split("add n3");
+        assertFalse(trace[0].contains("boot n3") || trace[0].contains("deliver n1 -> n3"), trace[0]);
+        assertTrue(trace[1].contains("deliver n3 -> n1"), trace[1]);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.States;
@@ -54,7 +55,11 @@ class ClusterTest {
 
     @Test
     void seatsAreSoldOnce() {
-        passes(() -> seats(Seat::create));
+        passes(() -> seats(Seat::create)
+                .acknowledgedCommandsSurvive(Duration.ofMinutes(2), (command, answer, client) -> new ReadBack(
+                        new ShardingEnvelope<>(((Booked) answer).seat(), new Book("latecomer", client.typedRef())),
+                        answer::equals))
+                .tolerates("crash", "recover", "partition", "scale-out"));
     }
 
     @Test
@@ -77,7 +82,6 @@ class ClusterTest {
                 .tolerates("crash", "recover"));
     }
 
-    /** The schedule of an earlier find is below {@code src/test/heddle}, so this does not search again. */
     @Test
     void noPrinterPrintsATicketTwice() {
         passes(() -> Scenario.cluster(3, system -> {
@@ -103,6 +107,7 @@ class ClusterTest {
                 .tolerates("partition"));
     }
 
+    /** The schedule of an earlier find is below {@code src/test/heddle}, so this does not search again. */
     @Test
     void findsASeatThatForgetsItsCustomer() {
         finds("sold-once violated", () -> seats(Seat::inMemory));
