@@ -19,8 +19,7 @@ public final class Heddle {
     /**
      * Runs the scenario's saved schedules and then 1,000 random executions.
      *
-     * @param scenario a method reference or a lambda. It uses no variables from outside, because Heddle loads its class
-     *     again.
+     * @param scenario a method reference or a lambda; must not capture variables, because Heddle reloads its class
      * @throws AssertionError if an invariant is violated. The message contains an explanation, the shortest schedule
      *     found, and the command that replays it.
      */

@@ -118,7 +118,7 @@ final class AuditCommand implements Callable<Integer> {
         return exit;
     }
 
-    /** Returns the arguments of the other JVMs, without the file to record to. */
+    /** Returns the arguments for the child JVMs, without {@code --record}. */
     private List<String> childArguments(Header header) {
         List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
         arguments.removeAll(List.of("--json", "--quiet"));

@@ -21,9 +21,9 @@ import java.util.zip.ZipFile;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The settings of a command line that the other processes of the campaign must have, too. */
+/** The command-line settings that all processes of a campaign must share. */
 final class CommandSettings {
-    /** The options that may differ. */
+    /** The options that may differ between processes. */
     private static final Set<String> OWN = Set.of(
             "--join", "--bind", "--share", "--merged", "--out", "--jobs", "--json", "--quiet", "--debug",
             "--no-minimize", "--classpath", "--classpath-of-build", "--help", "--version");
@@ -54,7 +54,7 @@ final class CommandSettings {
                 : String.join(",", option.stringValues());
     }
 
-    /** Returns the arguments of the command without those that may differ, but with the class path. */
+    /** Returns the arguments that all processes share, plus the class path. */
     static List<String> arguments(CommandSpec command) {
         List<String> arguments = new ArrayList<>();
         command.positionalParameters().forEach(target -> arguments.addAll(target.stringValues()));
@@ -67,7 +67,7 @@ final class CommandSettings {
         return arguments;
     }
 
-    /** Returns a checksum of the names and contents of a file, a folder or a jar, but not of the times in it. */
+    /** Returns a checksum of the names and contents in a file, folder or jar. Ignores timestamps. */
     private static String checksum(Path path) {
         CRC32 sum = new CRC32();
         try {

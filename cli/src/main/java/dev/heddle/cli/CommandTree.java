@@ -9,7 +9,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine;
 
-/** The program, as the parent of its commands. */
+/** The root command. */
 @Command(
         name = "heddle",
         description = "Deterministic simulation testing of Akka and Pekko actor systems.",
@@ -23,7 +23,7 @@ final class CommandTree implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /** Returns the whole command line. */
+    /** Returns the root command with all subcommands. */
     static CommandLine of(Environment environment, Output output, ErrorReporter failures) {
         return new CommandLine(new CommandTree())
                 .addSubcommand(new FuzzCommand(environment, output))

@@ -51,8 +51,8 @@ record Environment(
     }
 
     /**
-     * Opens the target with the options of its bugs, and with its preferred timing if none was given. Refuses a
-     * number of nodes that the target ignores.
+     * Opens the target with the options that its seeded bugs need, and with its preferred timing by default. Rejects
+     * {@code --nodes} if the target ignores it.
      */
     ResolvedTarget open(Header header, TargetOptions configuration) {
         ResolvedTarget resolved = open(header, configuration.classPath()).withOptionsOfBugs();
@@ -64,13 +64,12 @@ record Environment(
                 : resolved.withTiming(resolved.target().preferences().timing());
     }
 
-    /** Returns the verifier of saved schedules. */
     Verifier verifier(ClassPathOption classPath, Output output) {
         return new FreshJvmVerifier(
                 freshJvm, classPath.arguments(), control(), remark -> output.note("heddle: " + remark));
     }
 
-    /** Returns the control by which an interrupt stops a run. */
+    /** Returns a control that stops a run on Ctrl-C or SIGTERM. */
     RunControl control() {
         return new RunControl() {
             @Override
@@ -88,7 +87,7 @@ record Environment(
         };
     }
 
-    /** Runs code that opens a target, and so calls the user's code. */
+    /** Opens a target under a watchdog, as the user's code may hang. */
     <T> T opened(Supplier<T> opening) {
         try {
             return HangGuard.call(opening::get, () -> Watchdog.OPENING);

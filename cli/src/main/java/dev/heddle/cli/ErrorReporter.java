@@ -61,7 +61,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         return ExitCode.REJECTED;
     }
 
-    /** Reports that the application ended the process in a way that no advice sees, such as reflection. */
+    /** Reports a call of {@code System.exit} that was not intercepted, such as a reflective call. */
     void exited(Throwable caller) {
         rejected(new UncontrolledBehavior(
                 "the application called System.exit", "remove the call: Heddle runs in the same process", caller));

@@ -133,7 +133,7 @@ final class FuzzCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns true if finds are minimized. Those of a part of a campaign are minimized when the parts are merged. */
+    /** Returns true if finds are minimized now. With {@code --share}, {@code merge} minimizes them. */
     private boolean minimizes() {
         return !noMinimize && distribution.part() == null;
     }
@@ -156,7 +156,7 @@ final class FuzzCommand implements Callable<Integer> {
                 budget.keepGoing());
     }
 
-    /** Returns a line about each seeded bug that needs certain options to show itself. */
+    /** Returns a hint for each enabled bug that occurs only with certain options. */
     private static List<String> needsOfBugs(ResolvedTarget resolved) {
         return resolved.source().factory().bugs().stream()
                 .filter(bug -> resolved.header().bugs().contains(bug.id()) && !bug.needs().isEmpty())

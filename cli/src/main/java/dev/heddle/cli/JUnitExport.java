@@ -31,7 +31,6 @@ final class JUnitExport {
         return out;
     }
 
-    /** Returns true if {@code --junit} was given. */
     boolean chosen() {
         return chosen;
     }

@@ -16,7 +16,7 @@ final class JoinJar {
 
     private JoinJar() {}
 
-    /** Returns the connection from the class path, or from the jar beside this program's. */
+    /** Loads the implementation from the class path, or from the jar next to {@code heddle.jar}. */
     static Joining load() {
         return ServiceLoader.load(Joining.class, JoinJar.class.getClassLoader()).findFirst().orElseGet(JoinJar::beside);
     }
@@ -28,7 +28,7 @@ final class JoinJar {
                     + "; 'mvn package -pl join -am' builds both");
         }
         try {
-            // The application cannot see this loader, so it may have its own version of the library.
+            // The application cannot see this loader, so it may have its own version of Hazelcast.
             ClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, JoinJar.class.getClassLoader());
             return ServiceLoader.load(Joining.class, loader).findFirst().orElseThrow();
         } catch (MalformedURLException e) {

@@ -43,11 +43,11 @@ final class ListCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions display;
 
-    /** The faults on both networks. */
+    /** The faults that a target tolerates on each network. */
     private record Tolerated(List<String> fifo, List<String> udp) {}
 
     /**
-     * A target, with the names that {@code --json} prints.
+     * A target's description. The component names are the JSON keys.
      *
      * @param udpRefused the reason why the target refuses a UDP network, or null
      */
@@ -69,7 +69,7 @@ final class ListCommand implements Callable<Integer> {
             return lines;
         }
 
-        /** Returns the options that are set with a bug, and those that it needs. */
+        /** Describes the options that a bug sets and requires. */
         private static String extras(Bug bug) {
             String options = bug.options().entrySet().stream()
                     .map(e -> " --target-option " + e.getKey() + (e.getValue().isEmpty() ? "" : "=" + e.getValue()))

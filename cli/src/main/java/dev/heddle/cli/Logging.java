@@ -22,7 +22,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         if (debug) {
             System.setProperty(LEVEL, Level.DEBUG.levelStr);
         }
-        // The log of an execution must not contain the real time, as that of java.util.logging does by default.
+        // By default java.util.logging prints the real time, which would make executions differ.
         System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format", "%4$s %3$s: %5$s%6$s%n");
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The entry point of the jar. */
 public final class Main {
-    /** Replaces bytes of an argument that are not valid characters in the JVM's locale. */
+    /** The character that the JVM substitutes for argument bytes that it cannot decode. */
     private static final char UNDECODABLE = '\uFFFD';
 
     private Main() {}
@@ -29,7 +29,7 @@ public final class Main {
         start(arguments, environment);
     }
 
-    /** Returns a stream that writes to the given one. Closing or locking it does not affect the given one. */
+    /** Wraps a stream so that callers can neither close nor lock it. */
     private static PrintStream unclosable(PrintStream stream) {
         return new PrintStream(new FilterOutputStream(stream) {
             @Override
@@ -76,7 +76,7 @@ public final class Main {
         } catch (UsageException e) {
             return failures.handleExecutionException(e, null, null);
         } catch (Throwable e) {
-            // Picocli does not handle errors, such as exhausted memory.
+            // Picocli does not catch an Error, such as OutOfMemoryError.
             return failures.unexpected(e);
         }
     }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code heddle merge}: puts the results of {@code fuzz --share} together. It runs {@code fuzz} with only the
- * executions that found something, so the result is the same as on one machine.
+ * {@code heddle merge}: combines the results of {@code fuzz --share}. Runs {@code fuzz} on the failing executions only,
+ * which gives the result of a single-machine run.
  */
 @Command(name = "merge", description = "Put the results of 'fuzz --share' together, as if one machine had run all.")
 final class MergeCommand implements Callable<Integer> {

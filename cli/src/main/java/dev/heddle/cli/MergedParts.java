@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A campaign whose parts have run before: only the executions that found something are run again. */
+/** A campaign whose parts have already run. Only their failing executions run again. */
 record MergedParts(Collection<PartFile> parts) implements Distribution {
     /**
      * Reads the results of all parts.
      *
      * @param notes receives a remark if a part is missing
-     * @throws UsageException if they do not belong together, or if one is missing and the others found nothing
+     * @throws UsageException if the parts do not match, or a part is missing and the others found nothing
      */
     static MergedParts read(List<Path> files, CampaignSettings settings, Consumer<String> notes) {
         SortedMap<Integer, PartFile> parts = new TreeMap<>();

@@ -47,7 +47,6 @@ final class Output {
         }
     }
 
-    /** Sets the seed of the run. */
     synchronized void seed(long value, boolean given) {
         seed = value;
         seedGiven = given;
@@ -67,7 +66,7 @@ final class Output {
         err.println(line);
     }
 
-    /** Prints the result as JSON, if wanted. Only the first result is printed. */
+    /** Prints the result if {@code --json} was given. Ignores all calls but the first. */
     synchronized void result(Json object) {
         if (json && !said) {
             said = true;
@@ -86,7 +85,7 @@ final class Output {
         result(ended("rejected", ExitCode.REJECTED, message).put("rejected", uncontrolled));
     }
 
-    /** Prints the result of a command that was interrupted before it had one. */
+    /** Prints the result of an interrupted command. */
     void interrupted() {
         result(ended("interrupted", ExitCode.INTERRUPTED, "interrupted"));
     }

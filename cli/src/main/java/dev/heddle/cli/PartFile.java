@@ -15,19 +15,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of one part of a campaign, as a file. Its lines have a name and values, with tabs between.
+ * The result file of {@code fuzz --share}. Each line is a key and its values, separated by tabs.
  *
- * @param arguments the arguments of {@code fuzz}, without those about this part
+ * @param arguments the arguments of {@code fuzz} that all parts share
  * @param settings the settings that all parts have in common, by name
  * @param finds the numbers of the executions that found something
  */
 record PartFile(Part part, List<String> arguments, CampaignSettings settings, List<Long> finds, Tally tally) {
-    /** Returns true if a file has the name of such a result. */
+    /** Returns true if the file is named like a part file. */
     static boolean isName(Path file) {
         return file.getFileName().toString().matches("part-[0-9]+-of-[0-9]+\\.txt");
     }
 
-    /** Returns the name of the file. */
     String name() {
         return "part-" + part.number() + "-of-" + part.of() + ".txt";
     }
@@ -42,7 +41,7 @@ record PartFile(Part part, List<String> arguments, CampaignSettings settings, Li
         return String.join("\n", lines) + "\n";
     }
 
-    /** @throws UsageException if the file cannot be read or is something else */
+    /** @throws UsageException if the file cannot be read or is malformed */
     static PartFile read(Path file) {
         Part part = null;
         List<String> arguments = new ArrayList<>();

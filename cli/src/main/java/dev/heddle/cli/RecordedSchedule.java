@@ -23,17 +23,17 @@ record RecordedSchedule(ScheduleFile source, ResolvedTarget target) implements A
         }
     }
 
-    /** Returns the name of the file without its ending. */
+    /** Returns the file name without its extension. */
     String name() {
         return Path.of(source.name()).getFileName().toString().replaceFirst("\\.schedule$", "");
     }
 
-    /** Replays the schedule. If the target does not know a command of the schedule, throws a {@link UsageException}. */
+    /** Replays the schedule. Throws a {@link UsageException} for an unknown node or command. */
     RecordedReplay replay() throws Exception {
         return source.followed(() -> RecordedReplay.of(name(), source.schedule(), target));
     }
 
-    /** Compares the end of a replay with the recorded violation. */
+    /** Compares the outcome of a replay with the recorded violation. */
     ReplayVerdict verdict(RecordedReplay replay) {
         return ReplayVerdict.of(source, replay.result());
     }

@@ -79,7 +79,7 @@ final class ReportCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns true if the replay came to its end, so that the execution can be shown. */
+    /** Returns true if the replay completed, with or without a violation. */
     static boolean followed(Outcome outcome) {
         return outcome instanceof Outcome.Violated || outcome instanceof Outcome.Passed;
     }

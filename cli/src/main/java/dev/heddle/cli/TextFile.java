@@ -15,7 +15,7 @@ final class TextFile {
 
     private TextFile() {}
 
-    /** Refuses files that cannot be written, and the schedule itself. */
+    /** Rejects an output path that is invalid, a folder, or the input schedule. */
     static void check(String option, String name, String schedule) {
         if (name.isEmpty()) {
             throw new UsageException(option + " is empty; name a file with " + option + " FILE");

@@ -8,10 +8,9 @@ import java.util.TreeSet;
 import picocli.CommandLine;
 
 /**
- * A word that is not valid at its place on the command line. Suggestions are Heddle's own, as picocli has none for
- * transposed letters.
+ * An unrecognized argument. Picocli's suggestions are not used, as they miss transposed letters.
  *
- * @param command the command that received the word; the program itself if it stands before any command
+ * @param command the subcommand that received the argument, or the root command
  */
 record Unmatched(String word, CommandLine command) {
     /** Returns one line: what is wrong, and how to fix it. */

@@ -16,7 +16,7 @@ record Condition(String subject, String operator, String value) {
                 : null;
     }
 
-    /** Returns true if the field has a value, which may be null, and the comparison holds. */
+    /** Returns true if the value is not null and satisfies the comparison. */
     boolean holds(String actual) {
         int order = actual == null ? 0 : order(actual);
         return actual != null && switch (operator) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Parses an event: a line of a schedule, in which a pending message, timer or task can also be named by its number, or
- * by words that match no other.
+ * by words that identify it uniquely.
  */
 public final class EventParser {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
@@ -64,7 +64,7 @@ public final class EventParser {
         return pending().get(wanted - 1);
     }
 
-    /** Returns the only pending item of some kinds that all words of a pattern match. */
+    /** Returns the pending item that a number or pattern identifies. Patterns match only the given kinds. */
     public PendingItem item(String pattern, List<Class<? extends Event>> kinds) {
         if (NUMBER.matcher(pattern).matches()) {
             return item(pattern);
@@ -117,7 +117,7 @@ public final class EventParser {
         }
     }
 
-    /** Returns the kinds of pending items that can follow a word. */
+    /** Returns the kinds of pending items that a verb accepts. */
     private static List<Class<? extends Event>> kinds(String verb) {
         return switch (verb) {
             case "deliver", "drop", "duplicate" -> List.of(Deliver.class);
@@ -146,7 +146,7 @@ public final class EventParser {
         }
     }
 
-    /** Each word must be a word of the line, the beginning of the kind, or, if it has a '=', a part of the text. */
+    /** Returns true if each word is a word of the item's name, a prefix of its kind, or a substring with '='. */
     private static boolean fits(PendingItem item, String pattern) {
         List<String> names = new ArrayList<>(Arrays.asList(item.name().split(" ")));
         return Arrays.stream(pattern.split(" +")).allMatch(word ->

@@ -5,19 +5,19 @@ import dev.heddle.harness.strategy.Strategy;
 import java.util.List;
 
 /**
- * The strategy of the debugger. It replays the first events exactly, lets another strategy choose some steps, and then
- * follows the rest of the schedule without events that are not possible.
+ * The debugger's strategy. Replays a prefix strictly, optionally lets the fuzzer choose some steps, and then replays
+ * the rest leniently.
  */
 interface Passage extends Strategy {
-    /** Returns the index of the exact event that was not possible, or -1. */
+    /** Returns the index at which the strict prefix diverged, or -1. */
     int lost();
 
-    /** Returns the reason why that event was not possible, or null. */
+    /** Returns the reason for the divergence, or null. */
     String hindrance();
 
-    /** Returns the number of choices that the other strategy made. */
+    /** Returns the number of steps that the fuzzer chose. */
     int freelyChosen();
 
-    /** Returns every event with the number of its step. An event has the name under which it happened. */
+    /** Returns all events with their step numbers. Executed events appear as recorded, not as requested. */
     List<TimelineEntry> script(List<StepRecord> happened);
 }

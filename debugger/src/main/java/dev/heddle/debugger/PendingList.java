@@ -31,7 +31,6 @@ final class PendingList {
         this.world = world;
     }
 
-    /** Returns all pending items. */
     static List<PendingItem> of(World world) {
         PendingList list = new PendingList(world);
         world.network().channels().stream().sorted(BY_ENDS).forEach(list::messages);

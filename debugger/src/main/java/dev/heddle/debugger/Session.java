@@ -51,9 +51,9 @@ public final class Session {
     private volatile boolean interrupted;
 
     /**
-     * Executes the events that are possible, and starts before the first one.
+     * Replays the events leniently and positions the session at step 0.
      *
-     * @param coordinator a coordinator of the target that nobody else uses
+     * @param coordinator a coordinator for this session's exclusive use
      * @param header the header of the schedule with the events
      */
     public Session(Coordinator coordinator, Target target, Header header, List<Event> events) {
@@ -83,14 +83,13 @@ public final class Session {
         return target.nodes();
     }
 
-    /** Throws an exception unless a node has this name. */
+    /** Throws a {@link DebuggerException} if the node is unknown. */
     public void checkNode(String name) {
         if (!nodes().contains(name)) {
             throw new DebuggerException("there is no node '" + name + "'" + StopParser.hint(name, nodes()));
         }
     }
 
-    /** Returns the header of the schedule. */
     public Header header() {
         return header;
     }
@@ -139,7 +138,7 @@ public final class Session {
         return header.timing().simulated();
     }
 
-    /** Returns a passage that follows some events exactly, and then the possible ones of others. */
+    /** Returns a strategy that replays {@code exact} strictly, then {@code rest} leniently. */
     private Passage passage(List<Event> exact, List<Event> rest) {
         if (!timed()) {
             return new UntimedPassage(exact, null, 0, rest);
@@ -194,7 +193,7 @@ public final class Session {
         replace(changed, timed() ? Math.max(0, changed.stepChosen(exact.size()) - position) : events.size());
     }
 
-    /** Returns an event with its time: the present one, unless it has another one. */
+    /** Gives an event the current simulated time, unless it already has a time. */
     private At timed(Event event) {
         long now = position == 0 ? 0 : timeline.step(position).nanos();
         long next = position == timeline.size() ? now : timeline.step(position + 1).nanos();
@@ -366,7 +365,7 @@ public final class Session {
         return new Schedule(header.withViolation(violation == null ? "" : violation.shape()), events);
     }
 
-    /** Returns the end of an execution in words. */
+    /** Describes the outcome of an execution. */
     public static String ending(Timeline timeline) {
         if (timeline.outcome() instanceof Outcome.Violated violated) {
             return violated.violation().invariant() + " violated";
@@ -376,7 +375,7 @@ public final class Session {
         return "no violation";
     }
 
-    /** Returns the commands that are useful at the end of an execution. */
+    /** Returns a hint on how to continue from the end of an execution. */
     public static String wayOn(Timeline timeline) {
         boolean over = timeline.outcome() instanceof Outcome.Violated || timeline.outcome() instanceof Outcome.Rejected;
         return over

@@ -16,7 +16,6 @@ public final class StopParser {
 
     private StopParser() {}
 
-    /** Returns the stop for a text. */
     public static Stop parse(String text, Session session) {
         String word = text.indexOf(' ') < 0 ? text : text.substring(0, text.indexOf(' '));
         if (text.equals(VIOLATION)) {
@@ -59,7 +58,7 @@ public final class StopParser {
         return text.matches("[0-9][0-9.]*s");
     }
 
-    /** Returns the stop at the first step that is not before a time. */
+    /** Returns a stop at the first step at or after the given time. */
     private static Stop atTime(String text, Session session) {
         if (!session.timed()) {
             throw new DebuggerException("there is no " + text + ": time is not simulated in this schedule");
@@ -79,7 +78,7 @@ public final class StopParser {
         }
     }
 
-    /** Checks the form of a kind; no message of that kind need exist yet. */
+    /** Checks the syntax of a message kind, which need not have occurred yet. */
     private static String kind(String text, Session session) {
         if (!text.equals(EventShape.kind(text))) {
             throw new DebuggerException("cannot stop at '" + text + "'; write a kind (VoteReply), a condition"

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A passage in simulated time, in which only interventions are events. */
+/** The debugger's strategy in simulated time, whose schedules list only interventions. */
 final class TimedPassage implements Passage {
     private final List<Event> events;
     private final TimedReplay replay;
@@ -33,16 +33,16 @@ final class TimedPassage implements Passage {
     }
 
     /**
-     * Follows events, of which the first ones must be possible.
+     * Returns a strategy that replays the events.
      *
-     * @param exact the number of events that must be possible
-     * @param lastStep the number of the step after which it ends
+     * @param exact the number of leading events to replay strictly
+     * @param lastStep the number of the last step to run
      */
     static TimedPassage following(List<Event> events, int exact, int lastStep) {
         return new TimedPassage(events, exact, null, 0, 0, lastStep);
     }
 
-    /** Follows events, and lets a strategy choose some steps after a step. */
+    /** Returns a replay in which {@code free} chooses the steps that follow step {@code freeFrom}. */
     static TimedPassage exploring(List<Event> events, Strategy free, int freeFrom, int freeChoices) {
         return new TimedPassage(events, 0, free, freeFrom, freeChoices, Integer.MAX_VALUE);
     }

@@ -22,7 +22,7 @@ import java.util.Set;
  * @param script the events that the execution followed, with the step of each
  */
 public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outcome outcome) {
-    /** The field that every node has, up or down. */
+    /** The synthetic field that tells whether a node is up. */
     public static final String UP = "up";
 
     /** Returns the number of steps. */
@@ -30,7 +30,6 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
         return steps.size();
     }
 
-    /** Returns the record of a step. */
     public StepRecord step(int step) {
         return steps.get(step - 1);
     }
@@ -54,12 +53,12 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
         return outcome instanceof Outcome.Violated violated ? violated.violation() : null;
     }
 
-    /** Returns the events that were chosen up to a step. */
+    /** Returns the schedule's events up to a step, without automatic steps. */
     public List<Event> chosen(int upTo) {
         return steps.subList(0, upTo).stream().filter(StepRecord::chosen).map(StepRecord::scheduled).toList();
     }
 
-    /** Returns the number of the n-th chosen step, or 0 if there are fewer. Steps that follow by rule do not count. */
+    /** Returns the step number of the n-th executed schedule event, or 0 if there are fewer. */
     int stepChosen(int n) {
         int seen = 0;
         for (int step = 1; step <= steps.size(); step++) {

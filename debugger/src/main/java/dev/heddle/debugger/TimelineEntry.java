@@ -3,12 +3,12 @@ package dev.heddle.debugger;
 import dev.heddle.harness.schedule.Event;
 
 /**
- * One event of a script.
+ * A schedule event and the step that executed it.
  *
  * @param step the number of its step, or {@link #SKIPPED} or {@link #BEYOND}
  */
 public record TimelineEntry(Event event, int step) {
-    /** The event was not possible at its turn. */
+    /** The event was not possible when the replay reached it. */
     static final int SKIPPED = 0;
     /** The execution ended before the event. */
     static final int BEYOND = -1;
@@ -18,7 +18,6 @@ public record TimelineEntry(Event event, int step) {
         return step > 0;
     }
 
-    /** Returns true if the event was not possible at its turn. */
     public boolean skipped() {
         return step == SKIPPED;
     }

@@ -1,8 +1,6 @@
 package dev.heddle.debugger;
 
-/**
- * An execution that was different when it was repeated. The target is not deterministic, so the debugger cannot go on.
- */
+/** Thrown if a repeated execution differs, which means that the target is not deterministic. */
 public final class UnrepeatableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

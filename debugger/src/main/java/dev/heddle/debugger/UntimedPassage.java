@@ -11,7 +11,7 @@ import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A passage in which every step is an event. */
+/** The debugger's strategy in asynchronous time, whose schedules list every choice. */
 final class UntimedPassage implements Passage {
     private final List<Event> exact;
     private final Strategy free;

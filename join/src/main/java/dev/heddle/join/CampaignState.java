@@ -9,23 +9,23 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The progress of a shared campaign. Only numbers are shared: each process runs the executions of all finds itself.
+ * The progress of a shared campaign. Finds are shared as execution numbers, which each process reruns.
  *
  * <p>If the state is lost, any process's last copy can replace it. Some executions then run again, and each process
  * adds its finds again.
  *
- * @param frontier the number of the first execution that no worker was given
+ * @param frontier the number of the first unassigned execution
  * @param bound the number of the first execution that is not needed
  * @param nanos the time between the beginning of the campaign and the last change
- * @param blocks the unfinished executions that workers were given
+ * @param blocks the assigned but unfinished executions
  * @param finds the lowest execution of each kind of find
  */
 record CampaignState(long frontier, long bound, long nanos, List<Block> blocks, SortedMap<String, Long> finds) {
     /**
      * Executions that a worker runs in order.
      *
-     * @param from the first one
-     * @param to the one after the last
+     * @param from the first execution
+     * @param to the end, exclusive
      * @param worker the name of the worker
      */
     record Block(long from, long to, String worker) {}
@@ -54,8 +54,7 @@ record CampaignState(long frontier, long bound, long nanos, List<Block> blocks, 
     }
 
     /**
-     * Assigns a block to a worker, if there is one: its current one, or the lowest one of a worker that has left, or a
-     * new one.
+     * Assigns work, if any is left: the worker's current block, else the lowest abandoned block, else a new block.
      *
      * @param running returns true if the worker's process is connected
      */
@@ -80,7 +79,7 @@ record CampaignState(long frontier, long bound, long nanos, List<Block> blocks, 
         return new CampaignState(to, bound, Math.max(nanos, request.nanos()), all, finds);
     }
 
-    /** Finishes a block. */
+    /** Removes a finished block. */
     CampaignState without(Block finished) {
         List<Block> rest = blocks.stream().filter(block -> !block.equals(finished)).toList();
         return new CampaignState(frontier, bound, nanos, rest, finds);
@@ -104,7 +103,7 @@ record CampaignState(long frontier, long bound, long nanos, List<Block> blocks, 
         return new CampaignState(frontier, Math.min(bound, execution), nanos, needed, finds);
     }
 
-    /** Ends the campaign after the blocks that workers have. */
+    /** Stops assigning new blocks; assigned blocks still finish. */
     CampaignState timeIsUp() {
         return new CampaignState(frontier, Math.min(bound, frontier), nanos, blocks, finds);
     }

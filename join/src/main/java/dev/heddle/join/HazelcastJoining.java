@@ -25,12 +25,12 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Connects processes with Hazelcast, which only exchanges texts here: its other services are off. */
+/** Connects processes with Hazelcast, which is used only to share strings. */
 public final class HazelcastJoining implements Joining {
     private static final int PORT = 5701;
-    /** The number of ports that are tried, and so of processes on one machine. */
+    /** The number of ports to try, which limits the processes per machine. */
     private static final int PORTS = 20;
-    /** The number of processes that hold a copy of each text, besides its owner. Hazelcast supports no more. */
+    /** The number of backups of each map entry; Hazelcast's maximum. */
     private static final int COPIES = 6;
 
     @Override
@@ -79,7 +79,7 @@ public final class HazelcastJoining implements Joining {
     }
 
     private static Config config() {
-        // Some of its classes log before they read the configuration.
+        // Some Hazelcast classes log before they read the configuration.
         System.setProperty("hazelcast.logging.type", "slf4j");
         Config config = new Config()
                 .setClusterName("heddle")
@@ -96,7 +96,7 @@ public final class HazelcastJoining implements Joining {
                 .setProperty("hazelcast.partition.count", "7");
         config.getMapConfig("default").setBackupCount(COPIES);
         config.getMemberAttributeConfig().setAttribute(Members.ID, UUID.randomUUID().toString());
-        // Without these two, Hazelcast would deserialize the Java objects that other processes send.
+        // Without these two settings, Hazelcast would deserialize the Java objects that other processes send.
         config.getSerializationConfig()
                 .setGlobalSerializerConfig(new GlobalSerializerConfig()
                         .setImplementation(new ErrorSerializer())
@@ -114,7 +114,7 @@ public final class HazelcastJoining implements Joining {
         return Integer.parseInt(text);
     }
 
-    /** Checks that this machine has an address that fits the given one, which may contain {@code *}. */
+    /** Checks that a local address matches the pattern, which may contain {@code *}. */
     private static void checkAddress(String address) {
         String pattern = address.replace(".", "\\.").replace("*", "[0-9]+");
         try {
@@ -151,7 +151,7 @@ public final class HazelcastJoining implements Joining {
         }
     }
 
-    /** Returns the name of the pod's headless service: that of the pod without its first part. */
+    /** Returns the pod's headless service: its DNS name without the first label. */
     private static String service() {
         String pod = podAddress().getCanonicalHostName();
         int dot = pod.indexOf('.');

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 /** A campaign that this process shares with others. */
 final class JoinedCampaign implements SharedCampaign {
     private static final long PUBLISH_NANOS = 1_000_000_000L;
-    /** The time by which a process publishes less often for each other one. */
+    /** The increase in the publishing interval per connected process. */
     private static final long PUBLISH_NANOS_EACH = 20_000_000L;
     private static final long FINAL_COUNTS_LIMIT_NANOS = 10_000_000_000L;
     private static final long POLL_MILLIS = 20;
@@ -31,7 +31,7 @@ final class JoinedCampaign implements SharedCampaign {
     private final HazelcastInstance hazelcast;
     /** Identifies the campaign by its settings. */
     private final String id;
-    /** A text about each process, also about those that have left, by the process's id. */
+    /** The published status of each current or former process, by process id. */
     private final IMap<String, String> tallies;
     private Members members;
     private SharedQueue queue;
@@ -131,10 +131,7 @@ final class JoinedCampaign implements SharedCampaign {
         return texts(members.running()).stream().allMatch(text -> text.endsWith("\n" + OVER));
     }
 
-    /**
-     * Waits a moment, before the caller looks again at what other processes have done. A notification could get lost
-     * with the process that sends it.
-     */
+    /** Sleeps for one polling interval. Notifications are not used, as they can be lost if their sender dies. */
     static void sleep() {
         try {
             Thread.sleep(POLL_MILLIS);

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The processes of a shared campaign, and the texts that they share. */
+/** The processes of a shared campaign, and their shared state. */
 final class Members {
     /** The name of the attribute that identifies a process, even after a partition of the network. */
     static final String ID = "id";
@@ -43,14 +43,14 @@ final class Members {
         return member.getSocketAddress().getAddress().getHostAddress() + ":" + member.getAddress().getPort();
     }
 
-    /** Returns the ids of the processes that are connected to this one, and its own. */
+    /** Returns the ids of all connected processes, including this process. */
     Set<String> running() {
         return connected(() -> hazelcast.getCluster().getMembers().stream()
                 .map(member -> member.getAttribute(ID))
                 .collect(Collectors.toSet()), Set.of(id));
     }
 
-    /** Returns the result of an operation, or another one if this process has lost the others for good. */
+    /** Returns the operation's result, or the fallback if Hazelcast has shut down or times out. */
     static <T> T connected(Supplier<T> operation, T otherwise) {
         try {
             return operation.get();
@@ -60,8 +60,8 @@ final class Members {
     }
 
     /**
-     * Changes the campaign's state. If it was lost with the processes that had it, the last one that this process has
-     * seen replaces it. A process that has lost all others goes on alone.
+     * Updates the shared state atomically. Restores lost state from the local copy. A disconnected process continues
+     * alone.
      *
      * @param change may be called several times
      */

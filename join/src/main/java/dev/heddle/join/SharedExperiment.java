@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Replays candidates, but skips those that passed in another process. Asks for them only if replays are slow, because a
- * lookup takes time, too.
+ * Replays candidates, skipping those that passed in another process. Does the remote lookup only if replays are slow.
  */
 final class SharedExperiment implements Experiment {
     private static final long LONG_NANOS = 10_000_000L;

@@ -15,14 +15,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The executions of a shared campaign that this process runs: blocks of them, and at the end, to confirm them, those in
- * which others found something.
+ * This process's queue in a shared campaign. Hands out blocks of executions, and finally the finds of other processes,
+ * to confirm them.
  */
 final class SharedQueue implements ExecutionQueue {
     private final Members members;
     private final CampaignOptions options;
     private final long startNanos = WallClock.nanos();
-    /** The time between the beginning of the campaign and that of this process's part. */
+    /** The campaign's elapsed time when this process joined. */
     private final long earlierNanos;
     private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
     /** This process's lowest execution of each kind of find. */
@@ -108,7 +108,7 @@ final class SharedQueue implements ExecutionQueue {
         return finds.keySet();
     }
 
-    /** Changes the state and adds the finds of this process, which may have been lost. */
+    /** Updates the shared state, adding the local finds again in case they were lost. */
     private CampaignState update(UnaryOperator<CampaignState> change) {
         CampaignState state = members.update(campaign -> {
             CampaignState known = campaign;
@@ -124,7 +124,7 @@ final class SharedQueue implements ExecutionQueue {
     /** A thread that runs executions. */
     private static final class Worker {
         private static final long BLOCK_NANOS = 1_000_000_000L;
-        /** The time by which a block is longer for each worker of the campaign, so that they rarely collide. */
+        /** The increase in a block's duration per worker, to limit contention on the shared state. */
         private static final long NANOS_FOR_EACH_WORKER = 10_000_000L;
 
         private final String name;

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeddleExtension.class)
 public @interface HeddleTest {
     /**
-     * The class with the scenario: a method without parameters, or with a {@code Setup}, that returns a {@code
-     * Scenario}. By default the class of the test.
+     * The class that declares the scenario method; by default the test class. The method takes no parameters or a
+     * {@code Setup}, and returns a {@code Scenario}.
      */
     Class<?> value() default void.class;
 

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param log receives the lines of standard error
  */
 record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consumer<String> log) {
-    /** JDK 24 and newer print warnings about Akka and Scala without these flags. Older JDKs ignore them. */
+    /** Flags for every child JVM. The first two silence the warnings of JDK 24+ about Unsafe. */
     private static final List<String> OWN_FLAGS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
             "-XX:-OmitStackTraceInFastThrow",
@@ -26,7 +26,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
             // Reports show this command instead of the one that starts this JVM.
             "-Dheddle.replay=" + HeddleMojo.REPLAY);
 
-    /** The start of a message of the command line itself. All other lines come from the application. */
+    /** The prefix that distinguishes Heddle's messages from the application's output. */
     private static final String OWN_MESSAGE = "heddle: ";
 
     /** Runs a command that uses the terminal of this JVM. Returns its exit code. */
@@ -79,9 +79,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
         }
     }
 
-    /**
-     * Logs lines at once until the first message of the command line itself. Returns that message and all later lines.
-     */
+    /** Logs the lines before Heddle's first message. Returns the remaining lines. */
     private List<String> logUntilMessage(Iterator<String> lines) {
         List<String> others = new ArrayList<>();
         while (lines.hasNext()) {
@@ -95,7 +93,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
         return others;
     }
 
-    /** Returns the lines without the final error, which the JSON contains too, so that it is shown once. */
+    /** Drops the final error from the lines, since the JSON repeats it. */
     static List<String> unreported(List<String> lines, String error) {
         return error.isEmpty()
                 ? lines

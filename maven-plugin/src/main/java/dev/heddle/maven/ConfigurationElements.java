@@ -14,7 +14,7 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 final class ConfigurationElements {
     private ConfigurationElements() {}
 
-    /** Refuses an element that is no parameter of any goal. Maven ignores it, or prints a warning. */
+    /** Rejects unknown elements, for which Maven prints at most a warning. */
     static void requireKnown(Plugin plugin, PluginDescriptor goals) throws MojoExecutionException {
         List<String> known = goals.getMojos().stream()
                 .flatMap(goal -> goal.getParameters().stream()).filter(Parameter::isEditable).map(Parameter::getName)

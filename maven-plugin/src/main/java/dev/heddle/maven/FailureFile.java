@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * The failures of goal <code>fuzz</code> in one build, one per line, for goal <code>verify</code>.
  *
- * @param build a value that identifies the build
+ * @param build the plugin context, which lasts for one build
  */
 record FailureFile(Path file, Map<Object, Object> build) {
     private static final String NAME = "failures.txt";
@@ -33,7 +33,6 @@ record FailureFile(Path file, Map<Object, Object> build) {
         }
     }
 
-    /** Returns all failures. */
     List<String> lines() throws IOException {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }

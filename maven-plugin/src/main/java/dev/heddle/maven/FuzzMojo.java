@@ -18,8 +18,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. In a life
- * cycle the goal <code>verify</code> fails the build for them; on the command line this goal does.
+ * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. This goal
+ * fails the build if invoked directly; if bound to a phase, it leaves that to <code>verify</code>.
  */
 @Mojo(name = "fuzz", defaultPhase = LifecyclePhase.INTEGRATION_TEST,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
@@ -88,7 +88,7 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.invariants")
     private List<String> invariants;
 
-    /** The number of steps from one check to the next. */
+    /** The number of steps between invariant checks. */
     @Parameter(property = "heddle.checkEvery")
     private String checkEvery;
 

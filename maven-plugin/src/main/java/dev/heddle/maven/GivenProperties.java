@@ -36,7 +36,7 @@ record GivenProperties(Map<String, String> values) {
         return new GivenProperties(values);
     }
 
-    /** Returns the names of the parameters of all goals that have a property. */
+    /** Returns the names of all parameters that a property can set. */
     static SortedSet<String> parameters(PluginDescriptor plugin) {
         SortedSet<String> names = new TreeSet<>();
         for (MojoDescriptor goal : plugin.getMojos()) {
@@ -60,7 +60,7 @@ record GivenProperties(Map<String, String> values) {
         }
     }
 
-    /** Sets the parameters of a goal. Maven itself prefers most values of the configuration to these. */
+    /** Applies these properties to a goal, overriding the POM, which Maven would prefer. */
     void configure(HeddleMojo goal, MavenSession session, MojoExecution execution) throws MojoExecutionException {
         PlexusConfiguration given = new DefaultPlexusConfiguration("configuration");
         execution.getMojoDescriptor().getParameters().stream()

@@ -20,9 +20,9 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
-/** The common parameters of all goals, and the call of the command line. */
+/** The base of all goals: common parameters, and running Heddle's CLI. */
 abstract class HeddleMojo extends AbstractMojo {
-    /** The command that replays a schedule, up to the file. */
+    /** The replay command, to which a file name is appended. */
     static final String REPLAY = "mvn heddle:replay -Dheddle.schedules=";
     private static final String SUFFIX = ".schedule";
 
@@ -93,15 +93,14 @@ abstract class HeddleMojo extends AbstractMojo {
         }
     }
 
-    /** Runs the goal. */
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
 
-    /** Runs a command of the command line. Returns its JSON. */
+    /** Runs a CLI command. Returns its JSON. */
     final ResultJson heddle(Options options) throws IOException {
         return commandLine().run(complete(options));
     }
 
-    /** Runs a command of the command line in the terminal. Returns its exit code. */
+    /** Runs a CLI command in the terminal. Returns its exit code. */
     final int show(Options options) throws IOException {
         return commandLine().show(complete(options));
     }
@@ -126,7 +125,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return arguments;
     }
 
-    /** Fails the goal if there are errors, which are shown once. */
+    /** Fails the goal with the given errors, if any. */
     final void requireNone(Collection<String> errors) throws MojoExecutionException {
         if (!errors.isEmpty()) {
             Path tests = Path.of(project.getBuild().getTestOutputDirectory());
@@ -162,7 +161,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return project.getBasedir().toPath();
     }
 
-    /** Returns a path relative to the project, if it is below it. */
+    /** Relativizes a path that is inside the project. */
     final Path shown(Path path) {
         Path absolute = path.isAbsolute() ? path : base().resolve(path);
         return absolute.startsWith(base()) ? base().relativize(absolute) : absolute;
@@ -186,7 +185,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return shown(corpus.toPath());
     }
 
-    /** Returns the schedules of the corpus, by name. */
+    /** Returns the schedules of the corpus, sorted by path. */
     final List<Path> keptSchedules() throws IOException {
         if (!corpus.isDirectory()) {
             return List.of();
@@ -214,7 +213,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return lines;
     }
 
-    /** Returns the lines with the command that replays a schedule, and its page. */
+    /** Returns lines with a schedule's replay command and report page. */
     final List<String> ways(String schedule, Path page) {
         List<String> lines =
                 new ArrayList<>(List.of("replay it alone:", "  " + REPLAY + schedule));

@@ -15,7 +15,7 @@ final class MinimizeMojo extends HeddleMojo {
     @Parameter(property = "heddle.schedule", required = true)
     private String schedule;
 
-    /** The time limit (default: 60s). */
+    /** The time limit (default: no limit). */
     @Parameter(property = "heddle.time")
     private String time;
 

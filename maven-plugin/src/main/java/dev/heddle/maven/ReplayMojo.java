@@ -27,7 +27,7 @@ final class ReplayMojo extends HeddleMojo {
     @Parameter(property = "heddle.schedules")
     private List<String> schedules;
 
-    /** The folder to which the names of all files about schedules are relative. */
+    /** The folder against which schedules are relativized to name their traces and pages. */
     private Path folder;
 
     @Override

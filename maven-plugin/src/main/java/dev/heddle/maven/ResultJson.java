@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A JSON object. Absent values are returned as empty texts, objects or lists.
+ * A JSON object. Absent values are returned as empty strings, objects or lists.
  *
- * @param fields texts, numbers as text, maps and lists
+ * @param fields strings, maps and lists; numbers and booleans are strings
  */
 record ResultJson(Map<String, Object> fields) {
 

@@ -88,7 +88,7 @@ record TestReport(String name, List<Case> cases) {
         return text.replace("|", "\\|").replace("<", "&lt;").replace("\n", " ");
     }
 
-    /** Replaces characters that XML does not allow by question marks. */
+    /** Escapes text for XML. Illegal characters become question marks. */
     static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.codePoints().forEach(c -> {

@@ -3,7 +3,7 @@ package dev.heddle.maven;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes results of the command line for people. */
+/** Formats the CLI's JSON results as text. */
 final class Words {
     private Words() {}
 

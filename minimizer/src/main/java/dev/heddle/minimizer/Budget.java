@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /** The time limit, the number of replays and the smallest execution so far, shared by all workers. */
 final class Budget {
-    /** Optional work ends when this part of the time is left: a quarter. */
+    /** The last quarter of the time is reserved for required work. */
     private static final int RESERVED_PART = 4;
 
     private final AtomicLong replays = new AtomicLong();

@@ -7,7 +7,7 @@ import java.util.List;
 /** A schedule to be replayed leniently: events that are not possible are skipped. */
 public record Candidate(Schedule schedule, Matching matching) {
 
-    /** Returns a candidate with other events than an execution. */
+    /** Returns a candidate with the execution's header and the given events. */
     public static Candidate of(Execution execution, List<Event> events, Matching matching) {
         return new Candidate(new Schedule(execution.schedule().header(), events), matching);
     }

@@ -25,7 +25,7 @@ final class Descent {
         this(search, passes, execution -> true);
     }
 
-    /** @param isNew asked for each smaller execution; the descent ends at the first one that is not new */
+    /** @param isNew tests each smaller execution; false ends the descent */
     Descent(Search search, List<Pass> passes, Predicate<Execution> isNew) {
         this.search = search;
         this.passes = passes;

@@ -29,9 +29,8 @@ public final class EventShape {
     private EventShape() {}
 
     /**
-     * Returns the weight of an event: one as a delivery, one as an external event; a boot is both. The beginning of a
-     * fair end weighs one more, since events that can be chosen are better than those that come by themselves. A timer
-     * that expires early weighs one: it is better left out if nothing depends on it.
+     * Returns an event's contribution to {@link Size}: 1 for most events, and 2 for a boot, which is both a delivery
+     * and external. A final event, such as the start of a fair end, costs 1 extra, to favor explicit steps.
      */
     public static int weight(Event event) {
         int weight = (event instanceof Event.Delivery ? 1 : 0) + (external(event) ? 1 : 0);
@@ -109,7 +108,7 @@ public final class EventShape {
         };
     }
 
-    /** Longer names come first, since a name may begin with another one. */
+    /** Returns a pattern for the names, longest first, since one may be a prefix of another. */
     private static Pattern names(Collection<String> names) {
         String any = names.stream()
                 .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))

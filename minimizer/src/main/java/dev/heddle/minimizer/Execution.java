@@ -11,8 +11,7 @@ import java.util.List;
  *
  * @param schedule the events that were executed; a strict replay repeats the execution
  * @param steps the causal relations of each event
- * @param aftermath the events of the fair end if they led to the violation; empty if the violation is that something
- *     never happened
+ * @param aftermath the events of the fair end if they led to the violation; empty for a liveness violation
  */
 public record Execution(
         List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> aftermath) {

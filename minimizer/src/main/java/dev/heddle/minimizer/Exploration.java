@@ -10,24 +10,24 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Leaves local minima: changes executions at random and shrinks the results.
+ * Escapes local minima by mutating executions at random and shrinking the results.
  *
- * <p>Several walks run side by side, in rounds. Exploration ends if no walk has found a shorter execution for some
- * rounds and for half of the replays up to the last gain: if that came late, the next one may as well.
+ * <p>Several walks run side by side, in rounds. Exploration ends after at least two rounds without a gain, once they
+ * have cost half as many replays as it took to reach the last gain.
  */
 final class Exploration {
     static final int WALKS = 8;
     private static final int ROUNDS_WITHOUT_GAIN = 2;
     /** A walk is far behind if its execution is longer than this factor times the shortest one, plus one event. */
     private static final double FAR_BEHIND = 1.1;
-    /** The number of walks per round that are moved to the shortest execution; the others may find another way. */
+    /** The maximum number of lagging walks per round that restart from the best execution. */
     private static final int MOVED_WALKS = 2;
-    /** The length of executions that get exactly the given number of replays. */
+    /** The execution length at which the replay budget is not scaled. */
     private static final double USUAL_LENGTH = 25;
     private static final double MIN_SHARE = 0.1;
     private static final double MAX_SHARE = 4;
 
-    /** Executions that a change makes longer by more than this hardly ever shrink to a shorter one. */
+    /** The most that a mutation may add to the size. Larger results rarely shrink enough. */
     private static final int MAX_GROWTH = 1;
 
     private final WorkerPool workers;
@@ -74,7 +74,7 @@ final class Exploration {
         return spent - spentAtGain >= Math.max(ROUNDS_WITHOUT_GAIN * WALKS * replaysOfWalk(), spentAtGain / 2);
     }
 
-    /** Returns the start of each walk: its last end, or the best execution for the last few of those far behind. */
+    /** Returns the start of each walk: its previous result, or the best execution if the walk lags far behind. */
     private List<Execution> nextStarts(List<Execution> ends) {
         List<Execution> abandoned = ends.stream()
                 .filter(end -> Size.total(end) > Size.total(best) * FAR_BEHIND + 1)

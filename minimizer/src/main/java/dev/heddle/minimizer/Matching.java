@@ -12,10 +12,10 @@ public enum Matching {
     LAST_OF_KIND,
     /**
      * A message with the same text or of the same kind, wherever it is in its channel: the messages ahead of it are
-     * delivered first. So an event that is removed from an execution happens later if another one depends on it.
+     * delivered first. A removed delivery is thus postponed if it blocks a later one.
      */
     IN_TURN;
 
-    /** The matchings that deliver no message which the candidate does not ask for. */
+    /** The matchings that never add deliveries to a candidate. */
     public static final List<Matching> SELECTIVE = List.of(EQUAL, FIRST_OF_KIND, LAST_OF_KIND);
 }

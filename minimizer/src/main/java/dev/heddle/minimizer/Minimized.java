@@ -21,9 +21,9 @@ public record Minimized(
         boolean oneMinimal,
         Ending ending,
         List<Execution> others) {
-    /** The reason for the end. */
+    /** The reason why minimizing ended. */
     public enum Ending {
-        /** Nothing shorter was found for long enough. */
+        /** The minimizer ran to completion. */
         DONE,
         /** The time limit was reached. */
         TIME,

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  *   <li>Replays the schedule twice, to be sure that its violation is repeatable.
  *   <li>Shrinks it several times, with the candidates in different orders ({@link Descent}). If wanted, also shrinks
  *       other executions with the same violation.
- *   <li>Leaves local minima by random changes, for as long as that pays ({@link Exploration}).
+ *   <li>Escapes local minima by random changes, until the gains stop ({@link Exploration}).
  *   <li>Makes the result easier to read, and checks that no single event can be removed.
  * </ol>
  *
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public final class Minimizer {
     private static final int DESCENTS = 4;
     private static final int BRIEF_DESCENTS = 2;
-    /** The number of other executions with the same violation, and the random executions to find each of them. */
+    /** The number of alternative executions to look for, and the attempts allowed for each. */
     private static final int OTHER_EXECUTIONS = 4;
     private static final int MAX_RANDOM_EXECUTIONS = 64;
 
@@ -99,7 +99,7 @@ public final class Minimizer {
         return budget.timeMissed() ? Ending.TIME : Ending.DONE;
     }
 
-    /** Returns the execution of a schedule after two equal replays. */
+    /** Replays a schedule twice, checks that the replays agree, and returns the execution. */
     private Execution reproduce(Schedule schedule) {
         List<Execution> runs = replayTwice(schedule);
         Execution first = runs.get(0);

@@ -4,7 +4,7 @@ package dev.heddle.minimizer;
  * The limits of a minimizer.
  *
  * @param jobs the number of workers; it does not change the result
- * @param replays exploration ends after about so many replays without a shorter execution
+ * @param replays exploration ends after about this many replays without a shorter execution
  * @param afresh true if the result may come from another execution with the same violation
  * @param brief true to run fewer descents, for targets with long executions
  * @param timeNanos minimizing ends after this time, with the smallest execution so far
@@ -24,7 +24,7 @@ public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean b
         this(jobs, replays, false, false, timeNanos);
     }
 
-    /** Returns the same options for a schedule that may be replaced by any other with the same violation. */
+    /** Returns a copy that lets the minimizer switch to any execution with the same violation. */
     public MinimizerOptions lookingAfresh() {
         return new MinimizerOptions(jobs, replays, true, brief, timeNanos);
     }

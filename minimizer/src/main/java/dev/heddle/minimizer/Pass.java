@@ -10,7 +10,7 @@ public interface Pass {
     /**
      * Returns the candidates that this pass derives from an execution.
      *
-     * @param order draws the order of the candidates, or null for the natural one
+     * @param order randomizes the order of the candidates; null for the default order
      */
     Proposals propose(Execution current, Rng order);
 }

@@ -26,12 +26,12 @@ final class Search {
     private final long maxReplays;
     private long replays;
 
-    /** Returns a search for a task that is needed for a result. */
+    /** Returns a search that may use the whole time limit. */
     static Search required(Experiment experiment, Violation wanted, Budget budget) {
         return new Search(experiment, wanted, Long.MAX_VALUE, budget, budget::isOver);
     }
 
-    /** Returns a search for a task that may improve a result, and is cut short if time runs out. */
+    /** Returns a search that stops early, to leave time for required work. */
     static Search optional(Experiment experiment, Violation wanted, Budget budget, long maxReplays) {
         return new Search(experiment, wanted, maxReplays, budget, budget::isLow);
     }
@@ -70,7 +70,7 @@ final class Search {
         return wanted(() -> experiment.runRandom(header, number));
     }
 
-    /** An execution with uncontrolled behavior shows no violation. */
+    /** Returns the execution if it shows the wanted violation, else null. Records other violations. */
     private Execution wanted(Supplier<Execution> run) {
         Execution execution;
         try {

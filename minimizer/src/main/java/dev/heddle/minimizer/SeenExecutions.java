@@ -32,7 +32,7 @@ final class SeenExecutions {
         return hash;
     }
 
-    /** Returns true for boots, commands and faults at any node: a message to a node is lost before the node boots. */
+    /** Returns true if the event may affect the node. Boots, commands and faults may affect every node. */
     private static boolean concerns(Event event, Step step, String node) {
         return event instanceof Event.External || step.node() == null || step.node().equals(node);
     }

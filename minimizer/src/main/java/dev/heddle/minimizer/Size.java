@@ -10,10 +10,10 @@ import java.util.Objects;
 /**
  * The order of executions from small to large.
  *
- * <p>First counts the number of deliveries and externals together, including those of an {@linkplain
- * Execution#aftermath aftermath}. Equal executions are compared by their externals (a fault is harder to believe than a
- * late delivery), by the size of the cluster, and then by how easy they are to read. Two different schedules of one
- * header are never equal, so every tie is decided.
+ * <p>The main criterion is the number of deliveries and externals, including those of an
+ * {@linkplain Execution#aftermath aftermath}. Ties are broken by the number of externals (a fault is less likely than a
+ * late delivery), by the size of the cluster, and then by readability. The order is total for schedules with the same
+ * header.
  */
 public final class Size {
     /** The order by the number of deliveries and externals only. */
@@ -46,7 +46,7 @@ public final class Size {
         return total;
     }
 
-    /** Returns the sum of the numbers in the names of clients, so that few and low ones are smaller. */
+    /** Returns the sum of the client numbers of all commands, which favors c1 over c2. */
     private static long clients(Execution execution) {
         long sum = 0;
         for (Event event : execution.events()) {
@@ -73,7 +73,7 @@ public final class Size {
         return sum;
     }
 
-    /** Returns how often an event belongs to another node than the event before it, without boots. */
+    /** Counts the switches between nodes in consecutive events, ignoring boots. */
     public static int switches(Execution execution) {
         int switches = 0;
         String running = null;
@@ -109,7 +109,7 @@ public final class Size {
         return sum;
     }
 
-    /** Returns the node of each event that runs one, boots aside. */
+    /** Returns the nodes that ran, in event order, ignoring boots. */
     public static List<String> acting(Execution execution) {
         List<String> nodes = new ArrayList<>();
         for (int i = 0; i < execution.events().size(); i++) {

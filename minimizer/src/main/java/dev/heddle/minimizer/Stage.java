@@ -22,7 +22,6 @@ public record Stage(
         return before.deliveries() != after.deliveries() || before.externals() != after.externals();
     }
 
-    /** Returns true for exploration. */
     public boolean exploring() {
         return pass.equals(EXPLORATION);
     }

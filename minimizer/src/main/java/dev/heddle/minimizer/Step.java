@@ -11,7 +11,7 @@ import java.util.List;
  * @param born the deliveries of the messages, timers and tasks that this event created
  */
 public record Step(String node, int cause, List<Event> born) {
-    /** The relations of an intervention in simulated time, which follows from nothing. */
+    /** A step without causal relations, used for interventions in simulated time. */
     public static final Step UNRELATED = new Step(null, -1, List.of());
 
     public Step {

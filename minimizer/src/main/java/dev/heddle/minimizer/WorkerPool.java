@@ -80,7 +80,7 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /** Discards waiting tasks and waits for running ones, except for one that hangs. */
+    /** Discards waiting tasks and waits up to two seconds for running tasks. */
     @Override
     public void close() {
         threads.getQueue().clear();

@@ -3,7 +3,7 @@ package dev.heddle.report;
 import dev.heddle.harness.schedule.Quantity;
 import java.util.Collection;
 
-/** The maximum length of a text in a diagram, so that a browser can open the diagram. Most texts are shorter. */
+/** Truncates the strings in a diagram, so that a browser can open it. */
 final class Clipping {
     private static final int LONGEST = 20_000;
     private static final int SHORTEST = 200;
@@ -15,7 +15,7 @@ final class Clipping {
         this.longest = longest;
     }
 
-    /** Returns the limit that keeps texts of these lengths within the total. */
+    /** Returns a limit at which strings of these lengths fit the total size budget. */
     static Clipping fitting(Collection<Integer> lengths) {
         long total = lengths.stream().mapToLong(length -> Math.min(length, LONGEST)).sum();
         return new Clipping(

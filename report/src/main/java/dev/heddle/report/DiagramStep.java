@@ -4,12 +4,12 @@ import dev.heddle.harness.run.StepRecord;
 import java.util.List;
 
 /**
- * A step in its place in the diagram.
+ * A step with its position in the diagram.
  *
  * @param number the step's number, from 1
- * @param lane the name of its lane, or null if it belongs to no node or client, as a partition
+ * @param lane the name of its lane, or null if it belongs to no node or client, like a partition
  * @param message the index of the message, timer or task that it delivers or disturbs, or -1
- * @param causes the numbers of the steps that it directly follows from
+ * @param causes the numbers of its direct causal predecessors
  */
 public record DiagramStep(int number, StepRecord record, String lane, int message, List<Integer> causes) {
     public DiagramStep {

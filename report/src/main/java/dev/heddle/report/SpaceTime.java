@@ -37,7 +37,7 @@ public final class SpaceTime {
     /** @param client true for a client or any other address outside of the nodes */
     public record Lane(String name, boolean client) {}
 
-    /** The end of a message, timer or task. */
+    /** The outcome of a message, timer or task. */
     public enum Fate {
         /** Still waiting at the end of the execution. */
         PENDING,
@@ -65,7 +65,7 @@ public final class SpaceTime {
      * Arranges the steps of an execution.
      *
      * @param schedule the schedule that was replayed
-     * @param outcome the end of the replay
+     * @param outcome the result of the replay
      */
     public SpaceTime(Schedule schedule, ExecutionRecord execution, Outcome outcome) {
         this.schedule = schedule;
@@ -137,10 +137,7 @@ public final class SpaceTime {
         return outcome instanceof Outcome.Violated violated ? violated.violation() : null;
     }
 
-    /**
-     * Returns the last step that changed the nodes of a violation that no step caused: something that had to come true
-     * did not. Returns 0 for every other end.
-     */
+    /** Returns the last step that changed a node involved in a liveness violation, or 0 for other outcomes. */
     public int stuckSince() {
         if (!(outcome instanceof Outcome.Violated violated) || !violated.owed()) {
             return 0;
@@ -161,7 +158,7 @@ public final class SpaceTime {
         return steps;
     }
 
-    /** Returns true if the step is in a quiet period, which can be folded. */
+    /** Returns true if the step is in a long run of steps that change no state. */
     public boolean isQuiet(DiagramStep step) {
         return quiet.get(step.number() - 1);
     }
@@ -171,7 +168,7 @@ public final class SpaceTime {
         return execution.messages();
     }
 
-    /** Returns the sender, receiver, text and occurrence of a message; a timer or task goes from its owner to it. */
+    /** Returns a delivery's envelope. The owner of a timer or task is both sender and receiver. */
     public static Envelope envelope(Handover delivery) {
         if (delivery instanceof Deliver deliver) {
             return deliver.message();
@@ -182,7 +179,7 @@ public final class SpaceTime {
         return new Envelope(run.owner(), run.owner(), run.task(), run.occurrence());
     }
 
-    /** Returns the end of a message, which follows from the step that ended it. */
+    /** Returns the fate of the message with this index. */
     public Fate fate(int message) {
         Message ended = messages().get(message);
         if (ended.ended() == 0) {
@@ -197,7 +194,7 @@ public final class SpaceTime {
         return step.record().output().sent().isEmpty() ? Fate.DROPPED : Fate.REPLACED;
     }
 
-    /** Returns a step in words, in which commands are shown whole and long messages by their kind. */
+    /** Describes a step. Abbreviates long messages to their kind, but not commands. */
     public String words(DiagramStep step) {
         Event event = step.record().event();
         return clip(event.words(event instanceof Command ? UnaryOperator.identity() : SpaceTime::brief));

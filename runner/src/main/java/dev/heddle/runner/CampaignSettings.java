@@ -16,7 +16,7 @@ public record CampaignSettings(SortedMap<String, String> values) {
         values = new TreeMap<>(values);
     }
 
-    /** Returns a text that is the same for equal settings only. */
+    /** Returns a hash of the settings. */
     public String id() {
         return UUID.nameUUIDFromBytes(values.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }

@@ -21,7 +21,7 @@ public final class Choices {
 
     private Choices() {}
 
-    /** Returns a strategy; an empty name is the default. The others have an effect in asynchronous time only. */
+    /** Returns the named strategy, or the default for an empty name. Simulated time allows only the default. */
     public static StrategyFactory strategy(String name, Timing timing) {
         List<String> known = Strategies.all().stream().map(StrategyFactory::id).toList();
         int index = name.isEmpty() ? 0 : known.indexOf(Nearest.checked("strategy", name, known));
@@ -32,7 +32,7 @@ public final class Choices {
         return Strategies.all().get(index);
     }
 
-    /** Returns a timing; without a name and a latency, the one that the target prefers. */
+    /** Returns the named timing, or the target's preference if name and latency are empty. */
     public static Timing timing(String name, String latency, Target target) {
         return name.isEmpty() && latency.isEmpty() ? target.preferences().timing() : timing(name, latency);
     }
@@ -61,8 +61,8 @@ public final class Choices {
     }
 
     /**
-     * Returns kinds of fault. No names are those that the target tolerates, {@code none} is no fault, and {@code all}
-     * is every fault that exists on the network and that systems usually tolerate.
+     * Returns the named faults, by default those that the target tolerates. {@code all} means the default plus the
+     * network's non-Byzantine faults.
      */
     public static Set<FaultKind> faults(Collection<String> names, Target target, NetworkKind network) {
         if (names.isEmpty()) {

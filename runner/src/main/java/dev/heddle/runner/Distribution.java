@@ -32,7 +32,7 @@ public interface Distribution {
         return experiment;
     }
 
-    /** Returns the counts of all processes, given those of this one at the end of the campaign. */
+    /** Returns the counts of all processes, given the final local counts. */
     default Tally total(Tally own) {
         return own;
     }

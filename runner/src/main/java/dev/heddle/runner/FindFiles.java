@@ -15,10 +15,7 @@ final class FindFiles {
         this.files = files;
     }
 
-    /**
-     * Replaces the saved finds by these. A find of an earlier execution replaces that of a later one. Finds that are
-     * saved already are not written again.
-     */
+    /** Updates the files to match the given finds: writes changed finds and deletes obsolete files. */
     List<SavedFind> save(List<Find> finds) {
         List<SavedFind> now = new ArrayList<>();
         for (Find find : finds) {

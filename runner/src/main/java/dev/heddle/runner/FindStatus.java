@@ -2,7 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.runner.process.ExitCode;
 
-/** The meaning of a find. Of several finds the first status in this order decides the result of the run. */
+/** The status of a find, in order of precedence for the run's exit code. */
 public enum FindStatus {
     /** The scenario's own code failed. */
     BROKEN_SCENARIO(ExitCode.USAGE),
@@ -21,7 +21,6 @@ public enum FindStatus {
         this.exit = exit;
     }
 
-    /** Returns the exit code of a run that this status decides. */
     public int exit() {
         return exit;
     }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Verifies schedules with {@code heddle replay} in a JVM of its own.
+ * Verifies schedules with {@code heddle replay} in a child JVM.
  *
- * @param options the further options of the command, such as the class path
+ * @param options additional options, such as the class path
  * @param notes receives a remark if the replay ended without a result
  */
 public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl control, Consumer<String> notes)
@@ -37,7 +37,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
         };
     }
 
-    /** The replay ended without a result, which says nothing about the target. */
+    /** Reports a replay that ended without a verdict. */
     private Verification unknown(String why) {
         if (!control.stopRequested()) {
             notes.accept("the find could not be verified in a fresh JVM: " + why);

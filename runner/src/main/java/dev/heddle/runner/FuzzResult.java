@@ -11,9 +11,9 @@ import java.util.Optional;
  * The result of a search.
  *
  * @param nanosToFind the time from the start of the search to its first find, or to its end if there is none
- * @param unchecked the checks that had nothing to check
+ * @param unchecked the properties and behavior that the search never exercised
  * @param finds the finds in the order of their executions
- * @param report the page about the deciding find, or null
+ * @param report the page about the primary find, or null
  */
 public record FuzzResult(
         CampaignOptions options, CampaignResult campaign, long nanosToFind, Unchecked unchecked,

@@ -26,7 +26,7 @@ import java.util.Set;
  * @param plan the options of the search and of minimizing
  */
 public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files, Plan plan) {
-    /** The name of the page about a campaign that keeps going. */
+    /** The file name of the {@code --keep-going} overview page. */
     public static final String CAMPAIGN_PAGE = "campaign.html";
 
     /** The time that an interrupted campaign has to finish its running executions. */
@@ -171,7 +171,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         }
     }
 
-    /** Writes a page about each find. Returns the one about the deciding find, or null. */
+    /** Writes a page for each find. Returns the primary find's page, or null. */
     private Path pages(List<SavedFind> finds) {
         SavedFind primary = FuzzResult.primary(finds).orElse(null);
         ReportFile pages =

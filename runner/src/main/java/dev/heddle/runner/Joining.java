@@ -9,8 +9,7 @@ public interface Joining {
      * Connects to the processes on some hosts, or begins a campaign if there are none.
      *
      * @param hosts names or addresses, each with an optional port; or the one word {@code kubernetes}
-     * @param address the address of this machine at which others reach it, with an optional port; {@code *} stands for
-     *     any number, as in {@code 10.0.0.*}
+     * @param address the local address to bind, with an optional port; {@code *} is a wildcard, as in {@code 10.0.0.*}
      * @param notes receives a remark when a process joins or leaves
      * @throws UsageException if a host does not exist, the address cannot be used, or the others have other settings
      */

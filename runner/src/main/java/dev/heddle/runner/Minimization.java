@@ -28,7 +28,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Minimizes schedules and saves the results. The best schedule so far is on disk while it works. */
+/** Minimizes schedules and saves the results, including the best schedule so far. */
 public record Minimization(RunContext context, ResolvedTarget target, RunFiles files, Terms terms) {
 
     /**
@@ -46,7 +46,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     /**
      * Minimizes a schedule.
      *
-     * @param number the place of the schedule among the finds of the run, from 0
+     * @param number the 0-based index of the find in its run
      */
     public MinimizedFind run(Schedule schedule, int number) {
         Watch watch = new Watch(schedule, RunFiles.name("minimized", number, ""));

@@ -33,12 +33,11 @@ public record MinimizedFind(
         return new MinimizedFind(null, best, List.of(), Verification.NONE, refusal);
     }
 
-    /** Returns true if there is a minimized schedule, unless its replay failed to show the violation. */
+    /** Returns true if a minimized schedule was saved and did not fail verification. */
     public boolean replayable() {
         return schedule != null && minimized != null && !verification.failed();
     }
 
-    /** Returns the meaning of this result. */
     public FindStatus status() {
         if (refusal != null) {
             return refusal.status();

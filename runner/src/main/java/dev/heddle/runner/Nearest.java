@@ -10,12 +10,12 @@ public final class Nearest {
 
     private Nearest() {}
 
-    /** Returns the given name. An unknown name is a {@link UsageException}. */
+    /** Returns the given name if it is known; otherwise throws a {@link UsageException}. */
     public static String checked(String kind, String given, Collection<String> known) {
         return checked(kind, given, known, "");
     }
 
-    /** @param more the end of the message about an unknown name, such as the command that lists the known ones */
+    /** @param more a suffix for the error message, such as how to list the known names */
     public static String checked(String kind, String given, Collection<String> known, String more) {
         if (!known.contains(given)) {
             throw new UsageException(unknown(kind, given, known) + (known.isEmpty() ? "" : more));

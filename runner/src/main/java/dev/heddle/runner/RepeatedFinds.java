@@ -10,7 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Repeats the executions in which other processes found something. Rejects the target if one passes. */
+/** Reruns executions that failed in other processes. Rejects the target if any of them passes. */
 public final class RepeatedFinds implements ExecutionQueue {
     private final Queue<Long> executions;
     /** The execution that each thread is running, until it reports a find. */

@@ -17,7 +17,7 @@ import dev.heddle.minimizer.engine.Narrative;
 import java.util.List;
 
 /**
- * A replay of one schedule, on a thread of its own.
+ * A replay of one schedule, on a separate thread.
  *
  * @param lenient true to skip events that are not possible
  * @param times the number of runs, which must all agree
@@ -28,11 +28,11 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     /**
      * The result of a replay.
      *
-     * @param skippedEvents the places in the schedule, from 1, of events that were not possible
+     * @param skippedEvents the 1-based numbers of the events that were not possible
      * @param deliveries the number of deliveries of the first run
      * @param record the steps of the first run, or null if they were not recorded
      * @param executed the events of the first run, or null if it hung
-     * @param differing the number of the first run, from 2, that differs from the first; 0 if all agreed
+     * @param differing the number of the earliest run that differs from run 1, or 0
      */
     public record Result(
             Outcome outcome,
@@ -41,7 +41,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             ExecutionRecord record,
             Schedule executed,
             int differing) {
-        /** The result of a target that did something uncontrolled before anything was recorded. */
+        /** Returns the result for a target that did something uncontrolled before anything was recorded. */
         public static Result rejected(Outcome.Rejected outcome, long deliveries) {
             return new Result(outcome, List.of(), deliveries, null, null, 0);
         }
@@ -56,7 +56,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         }
     }
 
-    /** A strict replay that records its steps. */
+    /** Returns a strict replay that records its steps. */
     public static Replay recording(Schedule schedule) {
         return new Replay(schedule, false, 1, true);
     }
@@ -107,8 +107,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     }
 
     /**
-     * Returns the text of the trace file. For a violation it begins with an explanation, which takes a run without the
-     * bug; if that run fails in any way, the explanation is left out.
+     * Returns the text of the trace file, beginning with an explanation of the violation, if any. Omits the explanation
+     * if generating it fails.
      */
     public String trace(Result result, ResolvedTarget resolved) throws Exception {
         String steps = Narrative.steps(schedule.header(), result.record());

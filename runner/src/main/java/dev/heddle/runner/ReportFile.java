@@ -15,7 +15,7 @@ import java.util.List;
  * @param campaign the name of the page about the whole campaign, or null if there is none
  */
 public record ReportFile(RunContext context, ResolvedTarget target, RunFiles files, String campaign) {
-    /** The name of the page about a run's deciding find. */
+    /** The file name of the primary find's page. */
     public static final String NAME = "report.html";
 
     /**

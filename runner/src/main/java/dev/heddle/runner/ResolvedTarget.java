@@ -28,7 +28,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     /**
      * Configures a target. Closes the source if that fails.
      *
-     * @param help the end of a message about an unknown bug or option: how to list the known ones; may be empty
+     * @param help a suffix for errors about unknown bugs and options; may be empty
      * @throws UsageException if the header asks for something that the target does not have
      */
     public static ResolvedTarget open(TargetSource source, Header header, String help) {
@@ -45,7 +45,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         }
     }
 
-    /** Returns the same target with the options that its bugs need and the user did not set. */
+    /** Returns a copy with defaults for the options that the seeded bugs need. */
     public ResolvedTarget withOptionsOfBugs() {
         Header completed = source.factory().completed(header);
         return completed.equals(header)
@@ -53,17 +53,16 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
                 : new ResolvedTarget(source, completed, create(source.factory(), completed));
     }
 
-    /** Returns the same target with another timing. */
     public ResolvedTarget withTiming(Timing timing) {
         return new ResolvedTarget(source, header.withTiming(timing), target);
     }
 
-    /** Returns a target that shares no state with those of earlier calls. Safe to call from several threads. */
+    /** Returns a target for another worker; see {@link TargetSource#another}. Thread-safe. */
     public Target another() {
         return create(source.another(), header);
     }
 
-    /** Returns a factory for targets of any size, which share no state with those of another call. */
+    /** Returns a function from node count to target, for another worker. */
     public IntFunction<Target> anotherOfAnySize() {
         TargetFactory own = source.another();
         return nodes -> configured(own, header.withNodes(nodes));
@@ -93,7 +92,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         }
     }
 
-    /** Refuses a schedule that names other nodes. */
+    /** Rejects a schedule that names unknown nodes. */
     public void checkNames(String file, Schedule schedule) {
         try {
             Replayer.checkNames(schedule, target.nodes());
@@ -115,10 +114,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return create(source.factory(), header.withNetwork(network));
     }
 
-    /**
-     * Returns the ids of the invariants to check: the selected ones, or the usual ones and the one that the header's
-     * violation names.
-     */
+    /** Returns the ids of the selected invariants; by default, all non-optional ones plus the recorded violation's. */
     public List<String> invariants() {
         List<String> usual = ids(target.invariants());
         List<String> optional = ids(target.optionalInvariants());
@@ -149,7 +145,6 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return RunOptions.of(header);
     }
 
-    /** Returns a writer of explanations for executions of this target. */
     public Narrative narrative() {
         return new Narrative(anotherOfAnySize(), this::withoutBugs, invariants(), runOptions());
     }

@@ -5,7 +5,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.HookError;
 import java.nio.file.Path;
 
-/** The caller's side of a run: it receives progress, can stop the run, and verifies schedules. */
+/** The caller's callbacks for reporting progress, stopping a run and verifying schedules. */
 public record RunContext(RunListener listener, RunControl control, Verifier verifier) {
     /** Verifies a saved schedule. Renames the file if the replay does not show the violation. */
     Verified verify(Path file, Schedule schedule, String nameIfFailed, RunFiles files, ResolvedTarget target) {

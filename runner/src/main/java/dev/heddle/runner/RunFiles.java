@@ -75,7 +75,7 @@ public final class RunFiles {
         return saveSchedule(name(word, used.merge(word, 1, Integer::sum) - 1, ".schedule"), content);
     }
 
-    /** Returns the name of the file with this index, from 0, among those of a word: found, found-2, … */
+    /** Returns the file name for a 0-based index: found, found-2, … */
     static String name(String word, int index, String suffix) {
         return word + (index == 0 ? "" : "-" + (index + 1)) + suffix;
     }

@@ -7,7 +7,7 @@ public interface RunListener {
     /** Called when a find has been saved and verified, before it is minimized. */
     default void found(SavedFind find) {}
 
-    /** Called several times a second with the current state of the work, as one line. */
+    /** Called several times a second with the current status. */
     default void progress(Supplier<String> status) {}
 
     /** Called with a remark that is not part of the result. */

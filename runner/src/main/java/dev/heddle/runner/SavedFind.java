@@ -47,7 +47,6 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
                 : null;
     }
 
-    /** Returns the meaning of this find. */
     public FindStatus status() {
         if (error() != null) {
             return FindStatus.BROKEN_SCENARIO;
@@ -57,17 +56,17 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
         return verification.status() == Verification.Status.DIVERGED ? FindStatus.DIVERGED : FindStatus.VIOLATION;
     }
 
-    /** Returns true if the schedule of a violation was saved, unless its replay failed to show the violation. */
+    /** Returns true if a violation's schedule was saved and did not fail verification. */
     public boolean replayable() {
         return status() == FindStatus.VIOLATION && schedule != null;
     }
 
-    /** Returns true if there is a minimized schedule, unless its replay failed to show the violation. */
+    /** Returns true if a minimized schedule was saved and did not fail verification. */
     public boolean shortened() {
         return minimized != null && minimized.replayable();
     }
 
-    /** Returns the file to replay: the minimized one if there is one. */
+    /** Returns the minimized schedule if usable, otherwise the original. */
     public Path shortest() {
         return shortened() ? minimized.schedule() : schedule;
     }

@@ -40,7 +40,7 @@ public final class ScenarioSource implements TargetSource {
         return first;
     }
 
-    /** Returns the factory that was loaded for inspection first, since loading and weaving take seconds. */
+    /** Loads a new factory, but the first call reuses {@link #factory}: weaving takes seconds. */
     @Override
     public TargetFactory another() {
         synchronized (targetPaths) {

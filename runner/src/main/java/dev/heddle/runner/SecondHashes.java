@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * A file beside a schedule in simulated time, with a hash of each second of the execution. A schedule contains
- * interventions only, so a replay would not notice otherwise that the rest has changed.
+ * A file next to a simulated-time schedule, with a hash of each second of the execution. The schedule lists only
+ * interventions; the hashes detect changes in the other steps.
  *
  * <p>The first line is a hash of the schedule. If the schedule was edited, the hashes are ignored.
  */
@@ -65,7 +65,7 @@ public final class SecondHashes {
         return null;
     }
 
-    /** Returns the second of a line, or the largest number if there is no line. */
+    /** Returns the time in seconds of a line, or {@code Long.MAX_VALUE} for an empty line. */
     private static long second(String line) {
         return line.isEmpty() ? Long.MAX_VALUE : Long.parseLong(line.substring(0, line.indexOf('s')));
     }

@@ -2,7 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.run.TargetFactory;
 
-/** The source of all targets of one name. Holds the class loaders that it opened. */
+/** A source of factories for one target. Owns their class loaders. */
 public interface TargetSource extends AutoCloseable {
     /** Returns a source of one shared factory, which has no class loaders to close. */
     static TargetSource of(TargetFactory factory) {

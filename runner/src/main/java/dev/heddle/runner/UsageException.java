@@ -12,7 +12,7 @@ public final class UsageException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Returns this error with the file that it is about in front of its message. */
+    /** Returns this error with the file name as a prefix. */
     public UsageException about(String file) {
         return getMessage().startsWith(file) ? this : new UsageException(file + ": " + getMessage(), this);
     }

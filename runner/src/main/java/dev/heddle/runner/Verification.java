@@ -11,7 +11,6 @@ public record Verification(Status status, String output) {
     /** The replay showed the recorded violation. */
     public static final Verification CONFIRMED = new Verification(Status.CONFIRMED, "");
 
-    /** The result in one word. */
     public enum Status {
         NONE,
         CONFIRMED,

@@ -7,7 +7,7 @@ public interface Console extends Screen, AutoCloseable {
     /** Reads the next line. Returns null at the end of the input. */
     String read(String prompt);
 
-    /** Returns true if a person types the lines, and can correct a mistake with the next one. */
+    /** Returns true if a person is typing, so a mistake need not end the session. */
     boolean interactive();
 
     @Override

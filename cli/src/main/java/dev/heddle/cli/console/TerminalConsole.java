@@ -21,7 +21,7 @@ import org.jline.utils.AttributedStyle;
  * command; Ctrl-D ends the session.
  */
 public final class TerminalConsole implements Console {
-    /** The terminal type that uses stty, as the others need native libraries. */
+    /** The JLine provider that uses stty; the others need native libraries. */
     private static final String PROVIDER = "exec";
 
     private final Terminal terminal;

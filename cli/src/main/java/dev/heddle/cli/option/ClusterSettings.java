@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 
 /** The settings of a cluster in the application's configuration, as text for the header of a schedule. */
 final class ClusterSettings {
-    /** The settings that matter to an empty cluster. Others may name classes and hosts that it does not have. */
+    /** The settings to keep. Others may name classes and hosts that the test cluster lacks. */
     private static final List<String> KEPT =
             List.of("cluster", "coordination", "remote.watch-failure-detector", "discovery");
 
-    /** Stands for variables of the production environment. Settings that need one are left out. */
+    /** The placeholder for unresolved variables. Settings that contain it are dropped. */
     private static final String UNSET = "heddle-unset";
 
     private ClusterSettings() {}

@@ -32,7 +32,7 @@ public final class DistributionOptions {
     @Option(names = "--merged", hidden = true, description = "The results of all parts.")
     private List<Path> merged = new ArrayList<>();
 
-    /** A part of a campaign: every N-th execution, starting with the K-th, from 1. */
+    /** Part K of N of a campaign: every N-th execution, starting with the K-th (1-based). */
     public record Part(int number, int of) {
         /** @throws UsageException if the text does not have the form K/N */
         static Part parse(String text) {

@@ -7,7 +7,7 @@ import dev.heddle.runner.UsageException;
 public final class DurationOption {
     private DurationOption() {}
 
-    /** Returns the nanoseconds of a positive duration. */
+    /** Parses a positive duration into nanoseconds. */
     public static long nanos(String option, String text) {
         return Durations.nanos(text).orElseThrow(
                 () -> new UsageException("invalid duration '" + text + "' for " + option + "; " + Durations.FORM));

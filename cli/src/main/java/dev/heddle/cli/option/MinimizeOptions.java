@@ -4,7 +4,7 @@ import dev.heddle.minimizer.MinimizerOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The limits of minimizing. */
+/** The options that limit minimization. */
 public final class MinimizeOptions {
     @Option(
             names = "--time",
@@ -20,9 +20,9 @@ public final class MinimizeOptions {
     }
 
     /**
-     * Returns the limits for a find of a search.
+     * Returns the minimizer options for {@code fuzz}.
      *
-     * @param time the longest time, or null
+     * @param time the time limit, or null
      */
     public static MinimizerOptions ofFind(String time, int workers) {
         return new MinimizerOptions(workers, MinimizerOptions.DEFAULT_REPLAYS, nanos("--minimize-time", time))

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that choose executions. */
+/** The options that control how executions are generated. */
 public final class SearchOptions {
     /** The upper bound of fresh seeds, so that they are easy to type. */
     private static final int FRESH_SEEDS = 1_000_000_000;
@@ -81,7 +81,7 @@ public final class SearchOptions {
         return givenSeed != null;
     }
 
-    /** Returns the given seed, or a fresh one, which is the same at every call. */
+    /** Returns {@code --seed}, or else a random seed that is drawn once. */
     public long seed() {
         if (givenSeed != null) {
             return givenSeed;

@@ -18,7 +18,6 @@ import picocli.CommandLine.Option;
 /** The options that configure a target. */
 public final class TargetOptions {
     private static final String NO_BUG = "none";
-    /** The default number of nodes. */
     public static final int DEFAULT_NODES = 4;
     private static final int MAX_NODES = 1000;
 
@@ -82,7 +81,6 @@ public final class TargetOptions {
                 target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), "");
     }
 
-    /** Returns true if a number of nodes was given. */
     public boolean nodesGiven() {
         return givenNodes != null;
     }
@@ -104,7 +102,7 @@ public final class TargetOptions {
         return NetworkKind.values()[known.indexOf(Nearest.checked("network", network, known))];
     }
 
-    /** Returns true if a timing was given. */
+    /** Returns true if {@code --timing} or {@code --latency} was given. */
     public boolean timingGiven() {
         return !timing.isEmpty() || !latency.isEmpty();
     }

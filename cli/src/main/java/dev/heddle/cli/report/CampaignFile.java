@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The page about a campaign that keeps going, with one find of each kind. */
+/** The overview page of a {@code --keep-going} campaign, with one find of each kind. */
 public record CampaignFile(FuzzReport report) {
     /** Returns the page, which links to the pages about the finds. */
     public String html() {
@@ -60,7 +60,7 @@ public record CampaignFile(FuzzReport report) {
         return kept.violation() == null ? "uncontrolled behaviour" : kept.violation().shape();
     }
 
-    /** Returns the detail of the minimized violation if there is one, else of the one found. */
+    /** Returns the error or violation message, preferably from the minimized execution. */
     private static String detail(SavedFind kept) {
         if (kept.error() != null) {
             return kept.error().getMessage();

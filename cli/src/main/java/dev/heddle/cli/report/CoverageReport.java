@@ -60,7 +60,7 @@ public record CoverageReport(Coverage coverage, long executions, Collection<Faul
         return Gaps.in(coverage, events());
     }
 
-    /** Returns the first words of the faults that were possible. */
+    /** Returns the schedule keywords of the enabled faults. */
     List<String> events() {
         return faults.stream().flatMap(kind -> kind.verbs().stream()).map(Verb::word).distinct().toList();
     }

@@ -45,7 +45,7 @@ record CoverageSections(CoverageReport report) {
                 curve("changes of mode", points, Growth.Point::transitions)));
     }
 
-    /** Returns numbers of executions, evenly spaced on a logarithmic scale, up to all of them. */
+    /** Returns the chart's x values: execution counts, evenly spaced on a logarithmic scale. */
     private LongStream places() {
         double decades = StrictMath.log10(report.executions());
         return LongStream.rangeClosed(0, POINTS)

@@ -15,7 +15,7 @@ public record DivergenceReport(ScheduleFile file, Divergence divergence) {
     /** The maximum length of texts that are compared for similarity. */
     private static final int MAX_COMPARED = 400;
 
-    /** Returns the place of the event in one line. */
+    /** Returns a line with the event's number, file and line. */
     public String headline() {
         return "diverged at event " + divergence.event() + " (" + file.place(divergence.event()) + ")";
     }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A campaign's result as a JSON object and as lines for people. */
+/** A campaign's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
 
     public Json json() {
@@ -62,7 +62,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         };
     }
 
-    /** Returns one line about a problem, or null. */
+    /** Returns the error message, or null. */
     private String message() {
         return switch (exit()) {
             case ExitCode.INTERRUPTED -> "interrupted";
@@ -127,7 +127,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("stack", told.lines().skip(1).toList());
     }
 
-    /** Returns the lines for people that follow those about each find. */
+    /** Returns the summary that is printed after the finds. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (interrupted) {
@@ -180,7 +180,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .toList();
     }
 
-    /** Returns the lines for people about one find, as it was found. */
+    /** Describes a find before minimization. */
     public static List<String> lines(SavedFind find) {
         List<String> lines = new ArrayList<>();
         if (find.uncontrolled() != null) {
@@ -203,7 +203,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    /** Names the schedule, unless the report is about this find. */
+    /** Describes a minimized find. Names its file unless it is the primary find. */
     private List<String> minimizedLines(SavedFind find) {
         List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
         if (find != result.primary().orElse(null)) {
@@ -246,7 +246,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("verified", find.verification().confirmed());
     }
 
-    /** Returns a path as reports show it. */
+    /** Returns a path with forward slashes. */
     public static String text(Path path) {
         return path.toString().replace('\\', '/');
     }

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** The result of minimizing as a JSON object and as lines for people. */
+/** The result of minimizing as JSON and as text. */
 public record MinimizeReport(MinimizedFind result) {
 
-    /** Returns one line about a problem, or null. */
+    /** Returns the error message, or null. */
     public String message() {
         if (result.refusal() != null) {
             return result.refusal().message();
@@ -30,7 +30,7 @@ public record MinimizeReport(MinimizedFind result) {
         };
     }
 
-    /** Returns the JSON member {@code rejected}, or null if the target was controlled. */
+    /** Returns the JSON member {@code rejected}, or null. */
     public Json rejection() {
         if (result.verification().status() == Status.REJECTED) {
             String said = result.verification().output();
@@ -94,7 +94,6 @@ public record MinimizeReport(MinimizedFind result) {
         };
     }
 
-    /** Returns the lines for people. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (result.minimized() == null) {
@@ -153,7 +152,7 @@ public record MinimizeReport(MinimizedFind result) {
         return rows;
     }
 
-    /** Returns the stages that did something; neighbours of the same pass are merged. */
+    /** Returns the table rows. Merges a stage into the previous row if it repeats that pass or gains nothing. */
     private List<Stage> stages() {
         List<Stage> merged = new ArrayList<>();
         for (Stage stage : result.minimized().stages()) {

@@ -20,7 +20,7 @@ import java.util.Locale;
  * @param expected the recorded violation's shape, or empty
  * @param result the replay, or null if the schedule could not be replayed
  * @param exit the exit code
- * @param message one line
+ * @param message a one-line summary
  */
 public record ReplayVerdict(
         String file, ScheduleFile source, String expected, Replay.Result result, int exit, String message) {
@@ -127,7 +127,6 @@ public record ReplayVerdict(
                 .put("text", source.text(event));
     }
 
-    /** Returns the lines for people. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(file + ": " + message + (result == null ? "" : figures()));

@@ -1,2 +1,2 @@
-/** The results of the commands, as lines for people and as JSON. */
+/** The results of the commands, as text and as JSON. */
 package dev.heddle.cli.report;

@@ -24,7 +24,7 @@ public final class Catalog {
         this.bundled = new LinkedHashMap<>(bundled);
     }
 
-    /** Returns the targets of the distribution. */
+    /** Returns the targets bundled in {@code heddle.jar}. */
     public static Catalog ofDistribution() {
         Map<String, Supplier<TargetFactory>> targets = new LinkedHashMap<>();
         targets.put("raft", () -> fromApplication("dev.heddle.examples.raft.RaftScenario"));
@@ -74,7 +74,7 @@ public final class Catalog {
                 + "; for your own scenario, give its class name and --classpath JARS");
     }
 
-    /** Returns a factory for a scenario class of the application's own class loader. */
+    /** Returns a factory for a scenario class on Heddle's class path. */
     public static TargetFactory scenario(Class<?> type) {
         return fromApplication(type.getName());
     }

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Shows progress on a terminal, in one or more lines that replace each other. */
+/** A progress display of one or more lines, redrawn in place. */
 public final class ProgressLine {
     private static final long EVERY_NANOS = 250_000_000L;
     private static final int WIDTH = 79;

@@ -1,2 +1,2 @@
-/** Helpers for text on the command line: durations, shortened texts, the progress line. */
+/** Helpers for text on the command line: terminal detection, truncation, progress. */
 package dev.heddle.cli.text;

@@ -8,12 +8,12 @@ final class Arguments {
 
     private Arguments() {}
 
-    /** Returns true for a whole number from 0. */
+    /** Returns true for a non-negative integer. */
     static boolean number(String text) {
         return !text.isEmpty() && text.length() <= MAX_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** Returns a number from 1, or the default for an empty text. */
+    /** Parses a positive integer; returns the default for an empty string. */
     static int count(String text, int otherwise) {
         if (text.isEmpty()) {
             return otherwise;

@@ -14,7 +14,6 @@ import java.util.function.Consumer;
  */
 record DebuggerCommand(
         List<String> names, String form, String summary, List<String> details, Consumer<String> action) {
-    /** Returns the command's name. */
     String name() {
         return names.get(0);
     }

@@ -14,7 +14,7 @@ import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands that change nothing. */
+/** The commands that inspect the execution. */
 final class LookCommands {
     private static final int AROUND = 6;
     private static final String ALL = "all";
@@ -65,7 +65,7 @@ final class LookCommands {
         session.look(LookCommands::cuts).forEach(view::text);
     }
 
-    /** Messages are listed below their sender and receiver, so these are left out. */
+    /** Formats an item without its sender and receiver, which the group heading shows. */
     private static String shown(PendingItem item) {
         return item.event() instanceof Deliver ? item.name().substring(item.group().length() + 1) : item.event().line();
     }

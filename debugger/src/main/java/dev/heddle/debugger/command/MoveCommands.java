@@ -47,7 +47,6 @@ final class MoveCommands {
                         List.of(), this::delete));
     }
 
-    /** Returns the breakpoints. */
     List<Stop> stops() {
         return breakpoints.stops();
     }
@@ -101,7 +100,7 @@ final class MoveCommands {
         onTo(session.goOn(stops(), session.timeline().size()), session.timeline().size());
     }
 
-    /** Shows the step of a stop, or moves to another one if no stop was hit. */
+    /** Shows the step at which a stop was hit; if none was, moves to step {@code otherwise} first. */
     void onTo(Stop met, int otherwise) {
         if (met == null) {
             session.goTo(otherwise);

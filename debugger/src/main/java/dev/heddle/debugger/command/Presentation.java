@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class Presentation {
     private final Session session;
     private final Screen screen;
-    /** The number of the change after which the end was announced last. */
+    /** The session's edit count when the outcome was last shown. */
     private int announced = -1;
 
     Presentation(Session session, Screen screen) {
@@ -53,7 +53,7 @@ final class Presentation {
         TraceWriter.effects(record).stream().skip(appears ? changes(node, step) : 0).forEach(this::effect);
     }
 
-    /** Returns the number of fields that a step changed, which is the number of the first effects. */
+    /** Returns the number of fields that a step changed. These come first in its list of effects. */
     private long changes(String node, int step) {
         Map<String, String> before = session.timeline().state(node, step - 1);
         return session.timeline().state(node, step).entrySet().stream()
@@ -112,7 +112,6 @@ final class Presentation {
         }
     }
 
-    /** Shows a violation. */
     void violated(Violation violation) {
         screen.show(Style.ALERT, violation.headline());
     }

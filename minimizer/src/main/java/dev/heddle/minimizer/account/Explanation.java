@@ -24,11 +24,11 @@ import java.util.function.UnaryOperator;
 /**
  * Explains an execution that ended in a violation: each event in words, then where it went wrong.
  *
- * <p>For a seeded bug that is the first step that does something else when the same schedule runs without the bug.
- * Otherwise it is the state in which the nodes violate the invariant, and since when.
+ * <p>For a seeded bug, it names the first step that differs from a run without the bug. Otherwise it lists the nodes'
+ * final state, with the step that last changed each field.
  */
 public final class Explanation {
-    /** The numbers of steps of a fair end that are shown from its beginning and from its end. */
+    /** The number of leading and trailing steps of a fair end to show. */
     private static final int FIRST_BY_RULE = 30;
     private static final int LAST_BY_RULE = 10;
 
@@ -46,7 +46,7 @@ public final class Explanation {
         words = new StepWords(steps);
     }
 
-    /** Returns the explanation, one line each, without a comparison. */
+    /** Returns the explanation, ending with the nodes' final state. */
     public List<String> lines() {
         List<String> lines = story();
         addState(lines);
@@ -138,7 +138,7 @@ public final class Explanation {
         return state;
     }
 
-    /** Fields that differ as soon as a node boots are written differently, so they cannot be compared. */
+    /** Returns the fields that already differ at boot, which the comparison ignores. */
     private Set<String> fieldsThatDifferFromTheStart(List<StepRecord> others) {
         Set<String> fields = new HashSet<>();
         for (int i = 0; i < Math.min(steps.size(), others.size()); i++) {
@@ -181,7 +181,7 @@ public final class Explanation {
             if (booted.isEmpty()) {
                 StepRecord step = steps.get(i++);
                 String effects = words.effects(step);
-                // A command or fault need not change anything; a delivery that does not is worth a word.
+                // Say "nothing changes" only for deliveries; for commands and faults it is normal.
                 boolean silent = effects.equals(StepWords.NOTHING) && !(step.event() instanceof Event.Delivery);
                 lines.add(i + ". " + time(step) + happening(step.event()) + (silent ? "" : ": " + effects) + ".");
             } else {

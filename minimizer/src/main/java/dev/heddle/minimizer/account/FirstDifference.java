@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The first step that differs between an execution and the same one without a bug.
+ * The first step that differs between runs of a schedule with and without a seeded bug.
  *
  * @param event the number of the event, from 1
  * @param happening the event in words

@@ -25,7 +25,7 @@ final class StepWords {
     static final String NOTHING = "nothing changes";
     private static final String RECORD = "record";
 
-    /** The nodes that crash in the execution: only for them does the disk matter. */
+    /** The nodes that crash. Disk activity is described only for these nodes. */
     private final Set<String> crashing;
 
     StepWords(List<StepRecord> steps) {
@@ -70,7 +70,7 @@ final class StepWords {
                 .toList();
     }
 
-    /** Returns the timers that a step set. They are shown only if it did nothing else, as most steps renew some. */
+    /** Describes the timers that a step set. Shown only if it did nothing else, as most steps set timers. */
     private static List<String> timers(StepRecord step) {
         return step.output().sent().stream()
                 .filter(Fire.class::isInstance)

@@ -36,12 +36,12 @@ final class Causes implements StepListener {
         performed.add(action);
     }
 
-    /** Returns the events after the first ones. */
+    /** Returns the executed events, without the first {@code chosen}. */
     List<Event> after(int chosen) {
         return performed.subList(chosen, performed.size()).stream().map(Action::toEvent).toList();
     }
 
-    /** Returns the causal relations of the first events of the last execution. */
+    /** Returns the causal relations of the given events, a prefix of the last execution. */
     List<Step> steps(World world, List<Event> events) {
         List<Pending> born = world.history().born();
         Map<Event, Integer> births = new HashMap<>();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers the results of fair ends, by the events executed before them.
+ * A cache of the results of fair ends (fault-free final phases), keyed by the preceding events.
  *
  * <p>After equal events a deterministic target is in the same state, and a fair end leaves no choices. Many candidates
  * differ only in events that are not possible, and a fair end is often a hundred times longer than the rest.
@@ -23,7 +23,6 @@ final class FairEnds {
         return known.get(begun);
     }
 
-    /** Removes all results. */
     void forget() {
         known.clear();
         events = 0;

@@ -42,7 +42,7 @@ final class GuidedReplay implements Strategy {
         return null;
     }
 
-    /** Returns the matchings with which the replay would have made the same choices. */
+    /** Returns the other matchings that would have made the same choices. */
     List<Matching> equivalentMatchings() {
         boolean unambiguous = replacements == 0 || replacements == 1 && matching != Matching.EQUAL;
         return Matching.SELECTIVE.stream()
@@ -59,7 +59,7 @@ final class GuidedReplay implements Strategy {
         if (matching == Matching.IN_TURN) {
             int place = find(channel, envelope.text());
             if (place >= channel.choices()) {
-                // The messages ahead of it are delivered first, and then the event is tried again.
+                // Deliver the head of the channel, then retry this event.
                 next--;
                 return channel.get(0);
             }
@@ -79,7 +79,7 @@ final class GuidedReplay implements Strategy {
                 : Match.EARLIEST.find(event.withMessage(message.envelope()), world);
     }
 
-    /** Returns the place of the first message with a text, or else of the first of the same kind, or -1. */
+    /** Returns the index of the first message with this text, else of the first of its kind, or -1. */
     private static int find(Channel channel, String text) {
         int sameKind = -1;
         for (int i = 0; i < channel.size(); i++) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Writes an execution as a trace file: an explanation in words, then every step.
+ * Formats an execution as a trace file: an explanation, then every step.
  *
  * @param targets creates the target with a number of nodes
  * @param right creates the target without its bugs, if it has any and works without them

@@ -13,8 +13,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Removes all events that did not happen before the violation: before its last step, or before the last step of any
- * node that it names. Tries both to keep and to remove faults without a node.
+ * Removes events outside the causal past of the violation: of the last step, and optionally of the nodes involved.
+ * Tries both keeping and removing commands and faults that ran on no node.
  */
 final class CausalCut implements Pass {
     @Override

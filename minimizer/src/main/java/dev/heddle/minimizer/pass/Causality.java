@@ -32,7 +32,7 @@ final class Causality {
         return last.getOrDefault(node, -1);
     }
 
-    /** Returns some events and all that happened before them. */
+    /** Returns the given events and their causal past. */
     BitSet past(BitSet of) {
         BitSet past = (BitSet) of.clone();
         for (int i = past.length() - 1; i >= 0; i--) {
@@ -58,8 +58,8 @@ final class Causality {
     }
 
     /**
-     * Returns the events that depend on one: deliveries of the messages that it created, later events of its node, and
-     * the events that sent messages to its node, since these may be lost while the node is down.
+     * Returns the events that depend on the given event: deliveries of the messages that it created, later events of
+     * its node, and the events that sent messages to its node, since these may be lost while the node is down.
      */
     List<Integer> dependents(int of) {
         String node = steps.get(of).node();

@@ -29,7 +29,7 @@ final class Chunks implements Pass {
      * Returns the pass that postpones deliveries until others need them. On a network that keeps the order of messages,
      * an undelivered message blocks all later ones, so most of a long execution can be removed only this way.
      *
-     * @param least the number of events below which an execution is skipped
+     * @param least the minimum number of events for this pass to run
      */
     static Chunks postponed(int least) {
         return new Chunks("postponing", least, Matching.IN_TURN);

@@ -49,7 +49,7 @@ final class GroupByNode implements Pass {
         return candidates;
     }
 
-    /** Returns the first event that this one caused, or -1. */
+    /** Returns the first event that the given event caused, or -1. */
     private static int effect(List<Step> steps, int place) {
         for (int i = place + 1; i < steps.size(); i++) {
             if (steps.get(i).cause() == place) {

@@ -6,7 +6,7 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Mutation;
 import java.util.List;
 
-/** Chooses between several mutations: each with its own probability, or else the usual one. */
+/** A random choice among mutations, with a default that takes the remaining probability. */
 final class MixedMutation implements Mutation {
     private final Mutation usual;
     private final List<Kind> others;

@@ -77,7 +77,7 @@ final class NodeNames implements Pass {
         return candidates;
     }
 
-    /** Moves the boots among the first events to the front, in the order of the nodes' names. */
+    /** Sorts the boots among the {@code first} events to the front, by node name. */
     private static List<Event> bootsInOrder(List<Event> events, int first) {
         List<Event> ordered = new ArrayList<>(events);
         ordered.subList(0, first).sort(Comparator.comparing(e -> EventShape.boot(e) ? e.line() : AFTER_BOOTS));

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Moves interventions to times with fewer digits, and the end after them. */
+/** Rounds the times of interventions and of the schedule's end. */
 final class RoundTimes implements Pass {
     private static final long LARGEST_UNIT = 10_000_000_000L;
     private static final long SMALLEST_UNIT = 1000;

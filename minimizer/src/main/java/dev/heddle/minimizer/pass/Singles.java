@@ -31,7 +31,7 @@ final class Singles implements Pass {
     private static List<Candidate> candidates(Execution current, int place) {
         List<Event> events = current.events();
         if (At.plain(events.get(place)) instanceof End) {
-            // Removing it has no effect: a schedule in simulated time is always written with an end.
+            // Removing the end has no effect: a schedule in simulated time is always written with an end.
             return List.of();
         }
         List<Candidate> candidates =

@@ -29,7 +29,7 @@ public final class JsonEvents implements Export {
         return object(execution) + "\n";
     }
 
-    /** Returns the object, to be put into another one. */
+    /** Returns the execution as an object for embedding. */
     public static Json object(SpaceTime execution) {
         Header header = execution.schedule().header();
         return new Json()

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A Mermaid sequence diagram, for issue trackers. Messages are drawn where they arrive or are lost. Of a long execution
- * only the end is drawn, because Mermaid renders at most 50,000 characters.
+ * A Mermaid sequence diagram, for issue trackers. Messages are drawn where they arrive or are lost. Long executions are
+ * cut to their last steps, because Mermaid renders at most 50,000 characters.
  */
 public final class Mermaid implements Export {
     private static final int MAX_CHARACTERS = 40_000;
@@ -142,7 +142,7 @@ public final class Mermaid implements Export {
             return own != null ? own : names.get(actor.substring(0, Math.max(0, actor.indexOf('/'))));
         }
 
-        /** Writes every character that could mean something to Mermaid or HTML as its number. */
+        /** Truncates text and escapes Mermaid and HTML metacharacters as numeric entities. */
         private static String escaped(String text, int longest) {
             StringBuilder out = new StringBuilder();
             String shown = text.length() <= longest ? text : text.substring(0, longest) + "\u2026";

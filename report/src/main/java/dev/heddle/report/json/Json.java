@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A JSON object that keeps the order of its members. It is written in ASCII and without {@code <}, so that it can stand
- * in an HTML page.
+ * A JSON object that keeps the order of its members. It is written in ASCII and without {@code <}, so that it can be
+ * embedded in an HTML page.
  */
 public final class Json {
     private final Map<String, Object> members = new LinkedHashMap<>();
 
     /**
-     * Sets a member: null, a text, a number, a boolean, another object, a map, a record, or a list of these. Infinite
+     * Sets a member: null, a string, a number, a boolean, another object, a map, a record, or a list of these. Infinite
      * numbers and NaN become null.
      */
     public Json put(String key, Object value) {

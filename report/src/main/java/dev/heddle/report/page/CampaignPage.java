@@ -22,7 +22,7 @@ public record CampaignPage(String subject, List<Figure> figures, List<Kind> viol
      * @param shape the common part of all violations of this kind
      * @param detail the details of the execution that its page shows first
      * @param link its page relative to this one, or null
-     * @param forms the saved executions, as found first
+     * @param forms the saved executions, starting with the original
      */
     public record Kind(String shape, String detail, long execution, String link, List<Form> forms) {
         public Kind {
@@ -33,7 +33,7 @@ public record CampaignPage(String subject, List<Figure> figures, List<Kind> viol
     /**
      * A saved execution.
      *
-     * @param name its name for people, such as {@code minimized}
+     * @param name its display name, such as {@code minimized}
      * @param length its length in words
      * @param schedule its file relative to this page, or null
      */

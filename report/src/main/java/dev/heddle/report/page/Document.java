@@ -11,12 +11,12 @@ import java.util.List;
 
 /** Fills HTML templates, and writes their content security policies. */
 final class Document {
-    /** A text that replaces a mark. Marks within the text are not replaced. */
+    /** A placeholder and its replacement, which is inserted verbatim. */
     record Part(String mark, String text) {}
 
     private Document() {}
 
-    /** Fills a template; the parts must be in the order of their marks. */
+    /** Fills a template; the parts must be in the order of their placeholders. */
     static String filled(String template, List<Part> parts) {
         StringBuilder page = new StringBuilder();
         int from = 0;
@@ -28,7 +28,7 @@ final class Document {
         return page.append(template.substring(from)).toString();
     }
 
-    /** Returns a content security policy that allows only this script, unless it is empty, and this style. */
+    /** Returns a content security policy that allows only the given style and script, if any. */
     static String policy(String script, String style) {
         return "default-src 'none'; script-src " + (script.isEmpty() ? "'none'" : "'" + hash(script) + "'")
                 + "; style-src '" + hash(style) + "'; base-uri 'none'; form-action 'none'";

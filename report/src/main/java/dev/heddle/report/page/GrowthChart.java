@@ -18,7 +18,7 @@ public record GrowthChart(String title, long executions, List<Curve> curves) imp
     private static final int KINDS = 4;
 
     /**
-     * A number that grew.
+     * A data series.
      *
      * @param points its values in the order of executions; the last one is the final value
      */
@@ -76,7 +76,7 @@ public record GrowthChart(String title, long executions, List<Curve> curves) imp
         return String.format(Locale.ROOT, "<text class=\"%s\" x=\"%.1f\" y=\"%.1f\">%s</text>", anchor, x, y, text);
     }
 
-    /** Returns a path of steps: the value is constant between two points. */
+    /** Returns the SVG path of the curve as a step function. */
     private String path(Curve curve) {
         StringBuilder path = new StringBuilder();
         for (Point point : curve.points()) {

@@ -10,9 +10,9 @@ import java.util.Map;
 /**
  * One execution on a report page.
  *
- * @param name its name for people, such as {@code minimized}
+ * @param name its display name, such as {@code minimized}
  * @param difference the first step that differs from the same execution without the bug, or null if unknown
- * @param account the explanation in words, one line each
+ * @param account the lines of the explanation
  */
 public record RecordedExecution(String name, SpaceTime diagram, FirstDifference difference, List<String> account) {
     public RecordedExecution {

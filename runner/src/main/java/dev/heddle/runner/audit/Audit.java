@@ -24,17 +24,15 @@ import java.util.concurrent.Future;
  * @param childArguments the command line that makes a recording in another JVM, without {@code --record}
  */
 public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
-    /**
-     * The exit code of a child that iterates over {@code Set.of} in the same order as its parent. Users never see it.
-     */
+    /** The internal exit code of a child JVM that iterates over {@code Set.of} in its parent's order. */
     public static final int SAME_ORDER = 99;
     private static final String PARENT_ORDER = "heddle.audit.parentOrder";
-    /** Half of all JVMs iterate in the other order, so this many attempts are enough. */
+    /** The limit on restarts. Each has a 50% chance of a different {@code Set.of} order. */
     private static final int MAX_STARTS = 40;
     private static final String FRESH = "a new system for each execution";
     /**
-     * JVMs that differ in everything that must not influence a target. The default hash code mode is 5. The time
-     * zones are so far apart that the date differs from ours in one of them.
+     * JVM configurations that must not affect a target. The default hash code mode is 5. At least one of the time zones
+     * always has a different date than the local zone.
      */
     private static final List<Other> OTHERS = List.of(
             new Other("a JVM with random hash codes, the other order of Set.of, in Turkish, at UTC+14",
@@ -54,14 +52,14 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
      * @param message one line about a failure, or null
      * @param steps the number of steps of the first recording
      * @param compared descriptions of the other recordings
-     * @param difference the first difference from the last of these, or null
+     * @param difference the first difference from the last recording compared, or null
      */
     public record Verdict(int exit, String message, long steps, List<String> compared, Difference difference) {}
 
     /**
      * Records and compares. Deletes all temporary files.
      *
-     * @param target used for the first two recordings, so that state in static fields shows
+     * @param target used for the first two recordings, to expose static state
      */
     public Verdict run(Target target) throws Exception {
         Path folder = jvm.folders().create("heddle-audit-");
@@ -155,10 +153,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
                 + " attempts)");
     }
 
-    /**
-     * Returns true if this JVM iterates over {@code Set.of} in the order of its parent, although it was started to
-     * differ.
-     */
+    /** Returns true if this child JVM needs a different {@code Set.of} order than its parent, but got the same. */
     public static boolean hasOrderOfParent() {
         return order().equals(System.getProperty(PARENT_ORDER));
     }

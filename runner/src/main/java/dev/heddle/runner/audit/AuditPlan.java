@@ -28,10 +28,10 @@ import java.nio.file.Path;
 public record AuditPlan(
         ResolvedTarget target, Schedule schedule, RunOptions options, StrategyFactory strategy, FuzzSettings settings,
         int executions) {
-    /** A finished recording. @param failure the first rejected or diverged outcome, or null */
+    /** A finished recording, with the first rejected or diverged outcome, or null. */
     public record Recorded(long steps, Outcome failure) {}
 
-    /** Records all executions to a file, or those up to the one in which the target hangs. */
+    /** Records the executions to a file. Stops early if the target hangs. */
     public Recorded record(Target instance, boolean freshSystems, Path path) throws Exception {
         try (BufferedWriter file = Files.newBufferedWriter(path)) {
             Recording recording = new Recording(instance, instance.invariants(target.invariants()),

@@ -94,7 +94,7 @@ public final class Check {
         return this;
     }
 
-    /** Sets when timers may fire; empty for the scenario's preference. */
+    /** Sets the timing, {@code asynchronous} or {@code simulated}; empty for the scenario's preference. */
     public Check timing(String value) {
         timing = value;
         return this;
@@ -218,8 +218,7 @@ public final class Check {
     /**
      * Runs the scenario's saved schedules and then random executions.
      *
-     * @param scenario a method reference or a lambda. It uses no variables from outside, because Heddle loads its class
-     *     again.
+     * @param scenario a method reference or a lambda; must not capture variables, because Heddle reloads its class
      * @throws AssertionError if an invariant is violated
      */
     public void check(ScenarioSupplier scenario) {

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /**
  * A folder of schedules, possibly of several scenarios.
  *
- * @param scenario the class name of the scenario under test
+ * @param scenario the id of the scenario under test
  */
 record Corpus(Path folder, String scenario) {
     private static final String SUFFIX = ".schedule";
 
-    /** Returns the schedules of the scenario, and those without a target, by name. */
+    /** Returns the schedules that name this scenario or no target, sorted by path. */
     List<Path> schedules() {
         if (!Files.isDirectory(folder)) {
             return List.of();

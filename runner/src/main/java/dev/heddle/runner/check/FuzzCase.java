@@ -94,7 +94,7 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
                 : target.narrative().of(minimized.execution().schedule(), minimized.execution().violation()));
     }
 
-    /** Returns instructions for keeping the schedule in the corpus without replacing another one. */
+    /** Returns instructions for keeping the schedule in the corpus without replacing an existing file. */
     private List<String> keeping(Path file, Violation violation) {
         String name = CorpusPlace.name(scenario.type(), violation.invariant(), check.seed());
         CorpusPlace place;

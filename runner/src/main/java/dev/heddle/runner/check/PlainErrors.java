@@ -3,7 +3,7 @@ package dev.heddle.runner.check;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.runner.UsageException;
 
-/** A case that reports a mistake in the scenario or in the settings without the stack trace of Heddle. */
+/** A wrapper that strips Heddle's stack frames from errors in the scenario or settings. */
 record PlainErrors(TestCase inner, Verdict verdict) implements TestCase {
     @Override
     public String name() {

@@ -10,10 +10,10 @@ import java.util.Set;
 /** The names of the properties and environment variables that replace the settings of a check. */
 final class PropertyNames {
     private static final String PREFIX = "heddle.";
-    /** The names of the properties, and {@code schedules} of the Maven plugin, which resembles one of them. */
+    /** The known names, including the Maven plugin's {@code schedules}, which looks like a typo. */
     private static final List<String> NAMES =
             List.of("seed", "executions", "time", "jobs", "faults", "latency", "schedule", "schedules");
-    /** The settings that depend on the scenario, so that no variable can replace them in all tests. */
+    /** The scenario-specific settings, which cannot be overridden globally. */
     private static final List<String> FIXED =
             List.of("nodes", "network", "timing", "bugs", "options", "invariants", "strategy", "corpus");
 
@@ -24,7 +24,7 @@ final class PropertyNames {
         return property.replace('.', '_').toUpperCase(Locale.ROOT);
     }
 
-    /** Refuses misspelt names. Names that resemble none of a test may belong to the Maven plugin or to the user. */
+    /** Rejects likely typos. Ignores other unknown names, which may belong to the Maven plugin or the user. */
     static void requireKnown(Set<String> properties, Set<String> variables) {
         properties.forEach(given -> intended(given).ifPresent(near -> {
             throw new UsageException("unknown property -D" + given + "; did you mean -D" + near + "?");

@@ -9,11 +9,11 @@ import java.lang.reflect.Method;
 import java.util.Map;
 
 /**
- * The place of a scenario in the application.
+ * The class and method that define a scenario.
  *
  * @param type the name of the class
- * @param method the name of the method that returns the scenario or contains it as a lambda; empty if it is the only
- *     one of its class
+ * @param method the name of the method that returns the scenario or contains it as a lambda; empty if the class has
+ *     only one scenario
  */
 public record ScenarioName(String type, String method) {
     /** Finds the method behind a method reference or a lambda. */
@@ -64,7 +64,6 @@ public record ScenarioName(String type, String method) {
         return method.isEmpty() ? type : type + "#" + method;
     }
 
-    /** Returns the class's simple name. */
     String simpleName() {
         return type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
     }

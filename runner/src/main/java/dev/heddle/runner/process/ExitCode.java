@@ -19,7 +19,7 @@ public final class ExitCode {
 
     private ExitCode() {}
 
-    /** Returns the code that decides if there are several results. */
+    /** Returns the code with the highest precedence. */
     public static int of(Collection<Integer> codes) {
         return PRECEDENCE.stream().filter(codes::contains).findFirst().orElse(OK);
     }

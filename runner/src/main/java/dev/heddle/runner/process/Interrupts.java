@@ -27,8 +27,8 @@ public final class Interrupts {
     }
 
     /**
-     * Sets the action that makes the command end soon. The action must not block. It runs at once, and maybe twice, if
-     * the process was told to end before.
+     * Sets a non-blocking action that stops the command. If an interrupt has already arrived, the action runs
+     * immediately, possibly twice.
      */
     public void onInterrupt(Runnable stopSoon) {
         stop = stopSoon;
@@ -53,7 +53,7 @@ public final class Interrupts {
     }
 
     /**
-     * Installs the hook.
+     * Installs the shutdown hook.
      *
      * @param end halts the process; takes false if the application called {@code System.exit}
      * @return false if the process is ending already

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The command lines of this process, as reports show them. */
 public final class Launch {
-    /** The command that replays a schedule in a build, up to the file; set by the build tool's plugin. */
+    /** The property in which a build plugin passes the prefix of its replay command. */
     private static final String REPLAY = "heddle.replay";
 
     private Launch() {}

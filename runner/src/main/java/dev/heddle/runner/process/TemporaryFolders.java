@@ -12,7 +12,7 @@ public final class TemporaryFolders {
     private final Path parent = Path.of(System.getProperty("java.io.tmpdir"));
     private final Set<Path> folders = ConcurrentHashMap.newKeySet();
 
-    /** Creates a folder for files. It must not contain other folders. */
+    /** Creates a temporary folder. Do not add subfolders: deletion is not recursive. */
     public Path create(String prefix) throws IOException {
         Path folder = Files.createTempDirectory(parent, prefix);
         folders.add(folder);

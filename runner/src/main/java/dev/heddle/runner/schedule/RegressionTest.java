@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * A schedule kept in a corpus, and the JUnit test that replays it.
  *
- * @param testClass its full name
+ * @param testClass the test's qualified class name
  */
 public record RegressionTest(ScheduleFile file, String testClass, Path corpus) {
     /** File names that are too general for a corpus. */

@@ -97,7 +97,6 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
         return lines;
     }
 
-    /** Returns the same events with another header. */
     public ScheduleFile withHeader(Header header) {
         return new ScheduleFile(name, new Schedule(header, schedule.events()), lines);
     }
@@ -107,7 +106,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
         return lines.get(event - 1);
     }
 
-    /** Returns the place of an event as {@code file:line}. */
+    /** Returns the location of an event as {@code file:line}. */
     public String place(int event) {
         return name + ":" + line(event);
     }
