@@ -57,7 +57,7 @@ final class AuditCommand implements Callable<Integer> {
     @Option(
             names = "--record",
             paramLabel = "FILE",
-            description = "Write a recording to a file and compare nothing.")
+            description = "Only record the executions to a file.")
     private Path record;
 
     @Mixin
@@ -132,7 +132,7 @@ final class AuditCommand implements Callable<Integer> {
         // The difference is printed even with --quiet.
         lines(verdict).forEach(output::line);
         if (verdict.exit() != ExitCode.OK) {
-            output.line("see it again with");
+            output.line("reproduce it with");
             output.line(Launch.commandLine(childArguments(header)));
         }
         Difference difference = verdict.difference();
@@ -162,7 +162,7 @@ final class AuditCommand implements Callable<Integer> {
         if (verdict.difference() == null) {
             return verdict.exit() != ExitCode.OK
                     ? List.of(verdict.message())
-                    : List.of("the same in every run: " + extent(verdict.steps()) + ", compared with "
+                    : List.of("all runs are identical: " + extent(verdict.steps()) + ", compared with "
                             + String.join("; ", verdict.compared()));
         }
         Difference d = verdict.difference();

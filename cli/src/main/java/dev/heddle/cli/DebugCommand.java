@@ -134,7 +134,7 @@ final class DebugCommand implements Callable<Integer> {
             try {
                 return new TerminalConsole(interpreter::completions, interrupt);
             } catch (IOException | IllegalStateException e) {
-                output.note("heddle: the terminal cannot be used (" + e.getMessage() + "); lines cannot be edited");
+                output.note("heddle: the terminal cannot be used (" + e.getMessage() + "); line editing is off");
             }
         }
         return new PlainConsole(environment.in(), environment.out());

@@ -30,7 +30,7 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--mermaid", description = "Write a Mermaid sequence diagram, for issues and Markdown.")
     private boolean mermaid;
 
-    @Option(names = "--json", description = "Write one JSON object; with --junit: about the written files.")
+    @Option(names = "--json", description = "Export as JSON; with --junit, print the result as JSON.")
     private boolean json;
 
     @Mixin

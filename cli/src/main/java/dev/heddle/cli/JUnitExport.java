@@ -17,7 +17,7 @@ final class JUnitExport {
     @Option(
             names = "--corpus",
             paramLabel = "DIR",
-            description = "With --junit: the folder of the copy (default: src/test/heddle).")
+            description = "With --junit: the corpus folder (default: src/test/heddle).")
     private String corpus = "src/test/heddle";
 
     @Option(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code heddle list}: lists targets, strategies and faults. */
-@Command(name = "list", description = "List targets with their bugs, options and invariants, strategies and faults.")
+@Command(name = "list", description = "List targets (with bugs, options and invariants), strategies and faults.")
 final class ListCommand implements Callable<Integer> {
     private final Environment environment;
     private final Output output;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
  * {@code heddle merge}: combines the results of {@code fuzz --share}. Runs {@code fuzz} on the failing executions only,
  * which gives the result of a single-machine run.
  */
-@Command(name = "merge", description = "Put the results of 'fuzz --share' together, as if one machine had run all.")
+@Command(name = "merge", description = "Combine the results of 'fuzz --share' into one report.")
 final class MergeCommand implements Callable<Integer> {
     private final Environment environment;
     private final Output output;

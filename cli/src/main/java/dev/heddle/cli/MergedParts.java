@@ -49,7 +49,7 @@ record MergedParts(Collection<PartFile> parts) implements Distribution {
                 throw new UsageException(
                         what + ", and the others found nothing; run 'fuzz' with --share for them, too");
             }
-            notes.accept(what + "; they might have found something in an earlier execution");
+            notes.accept(what + "; those parts may contain an earlier find");
         }
         return new MergedParts(parts.values());
     }

@@ -41,7 +41,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--bug",
             paramLabel = "ID",
-            description = "Switch on this seeded bug instead of the recorded ones; repeatable. 'none' for none.")
+            description = "Switch on this seeded bug instead of the recorded ones; repeatable. 'none' disables all.")
     private List<String> bugs = new ArrayList<>();
 
     @Mixin

@@ -33,7 +33,7 @@ final class ReportCommand implements Callable<Integer> {
     @Option(
             names = {"-o", OUT},
             paramLabel = "FILE",
-            description = "The page (default: the schedule's name with .html).")
+            description = "The HTML file (default: the schedule's name with .html).")
     private String page;
 
     @Mixin

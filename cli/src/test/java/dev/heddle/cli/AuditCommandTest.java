@@ -40,7 +40,7 @@ class AuditCommandTest {
         Path schedule = folder.resolve("toy-greedy-45-7/found.schedule");
         Ran ran = audit(schedule.toString(), "--executions", "3");
         assertEquals(ExitCode.OK, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("the same in every run: 3 executions"), ran.out());
+        assertTrue(ran.out().contains("all runs are identical: 3 executions"), ran.out());
         Files.writeString(schedule, Files.readString(schedule).replaceFirst("hello #1", "hello #2"));
         assertEquals(ExitCode.DIVERGED, audit(schedule.toString(), "--executions", "3").exit());
     }

@@ -224,7 +224,7 @@ class FuzzCommandTest {
         fuzz("--bug", ToyTargets.GREEDY, "--keep-going", "--executions", "300", "--seed", "1", "--coverage",
                 "--no-minimize");
         String page = Files.readString(out.resolve("toy-greedy-45-1/campaign.html"));
-        for (String part : List.of("<h2>Coverage, from execution to execution</h2>", "<th scope=\"row\">300</th>",
+        for (String part : List.of("<h2>Coverage growth</h2>", "<th scope=\"row\">300</th>",
                 "<h2>Messages by mode of the receiving node</h2>", "<th scope=\"row\">hello</th>")) {
             assertTrue(page.contains(part), part + " is not in " + page);
         }
@@ -408,7 +408,7 @@ class FuzzCommandTest {
         Path run = out.resolve("toy-odd-one-out-7");
         assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
         assertTrue(ran.out().contains("\nminimized to "), ran.out());
-        assertTrue(ran.err().contains("heddle: minimized.trace could not be made: "), ran.err());
+        assertTrue(ran.err().contains("heddle: minimized.trace could not be generated: "), ran.err());
         assertTrue(Files.exists(run.resolve("minimized.schedule")));
         assertTrue(Files.exists(run.resolve("summary.json")));
     }

@@ -231,7 +231,7 @@ public final class Session {
     private void checkGoesOn() {
         for (Event event : timeline.chosen(position)) {
             if (event.last()) {
-                throw new DebuggerException("after '" + event.line() + "' every step follows by rule; go back before it"
+                throw new DebuggerException("after '" + event.line() + "' all steps are automatic; go back before it"
                         + " to change the execution");
             }
         }

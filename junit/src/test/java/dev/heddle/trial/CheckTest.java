@@ -134,8 +134,8 @@ class CheckTest {
             outside.append('x');
             return full();
         };
-        assertEquals("the scenario uses a value from outside of its function: a java.lang.StringBuilder; create it"
-                + " within the function, because Heddle loads its class again",
+        assertEquals("the scenario's lambda captures a value: a java.lang.StringBuilder; create the value"
+                + " inside the lambda, because Heddle reloads the class",
                 assertThrows(UsageException.class, () -> Heddle.check(uses)).getMessage());
     }
 }

@@ -107,7 +107,7 @@ final class FuzzMojo extends HeddleMojo {
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
         if (scenarios == null || scenarios.isEmpty()) {
-            throw new MojoExecutionException("no scenario is named; name the class with <scenarios><scenario>"
+            throw new MojoExecutionException("no scenario is configured; set the class with <scenarios><scenario>"
                     + "com.example.MyScenario</scenario></scenarios> in the plugin's configuration, or with"
                     + " -Dheddle.scenarios=com.example.MyScenario");
         }
@@ -182,10 +182,10 @@ final class FuzzMojo extends HeddleMojo {
         } else if (keep) {
             Files.createDirectories(place.file().getParent());
             Files.writeString(place.file(), contents(schedule));
-            return List.of("kept as " + kept + ": commit it, and goal replay follows it in each build");
+            return List.of("kept as " + kept + ": commit it, and heddle:replay runs it in each build");
         }
         String folder = Files.isDirectory(base().resolve(corpus())) ? "" : "mkdir -p " + corpus() + " && ";
-        return List.of("keep it, so that goal replay follows it in each build:",
+        return List.of("keep it, so that heddle:replay runs it in each build:",
                 "  " + folder + "cp -i " + schedule + " " + kept);
     }
 }

@@ -116,7 +116,7 @@ final class ReplayMojo extends HeddleMojo {
         return lenient.has("violation") || lenient.has("rejected")
                 ? judged(lenient, ", though it " + where)
                 : new TestReport.Case(strict.text("schedule"), 0, TestReport.Ending.SKIPPED,
-                        "shows no violation, but cannot be followed exactly: it " + where,
+                        "shows no violation, but no longer replays exactly: it " + where,
                         "expected: " + strict.object("divergence").text("expectedEvent")
                                 + "\nThis is normal after the bug was fixed. If messages have changed, record the"
                                 + " schedule again by fuzzing with the bug, or remove the file.");
@@ -135,7 +135,7 @@ final class ReplayMojo extends HeddleMojo {
             case "passed", "not-reproduced" -> new TestReport.Case(file, 0, TestReport.Ending.PASSED, "", "");
             case DIVERGED -> new TestReport.Case(file, 0, TestReport.Ending.FAILED, replay.text("message"),
                     "expected: " + replay.object("divergence").text("expectedEvent")
-                            + "\nif the actors are meant to behave like this now, record it anew or remove it");
+                            + "\nif the new behavior is intended, record the schedule again or remove it");
             default -> new TestReport.Case(file, 0, TestReport.Ending.ERROR, replay.text("message"), "");
         };
     }

@@ -116,7 +116,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         try {
             files.save(name, target.narrative().of(execution.schedule(), execution.violation()));
         } catch (HookError | RuntimeException e) {
-            context.listener().note(name + " could not be made: " + e);
+            context.listener().note(name + " could not be generated: " + e);
         }
     }
 

@@ -22,7 +22,7 @@ public record ReportFile(RunContext context, ResolvedTarget target, RunFiles fil
      * Writes a page that shows a schedule as found and as minimized.
      *
      * @param file the saved schedule
-     * @return the page, or null if there is nothing to show or the page could not be made
+     * @return the page, or null if there is nothing to show or the page could not be generated
      */
     public Path write(String name, Schedule found, Path file, MinimizedFind minimized) {
         boolean shortened = minimized != null && minimized.replayable();
@@ -36,7 +36,7 @@ public record ReportFile(RunContext context, ResolvedTarget target, RunFiles fil
             return executions.isEmpty() ? null : files.save(name, new ReportPage(executions, command, campaign).html());
         } catch (Exception | HookError e) {
             context.listener().note(
-                    name + " could not be made (" + e + "); the schedule is saved, and 'report' tries again");
+                    name + " could not be generated (" + e + "); the schedule is saved, and 'report' tries again");
             return null;
         }
     }

@@ -29,7 +29,7 @@ public record RunContext(RunListener listener, RunControl control, Verifier veri
                 files.save(SecondHashes.beside(file).getFileName().toString(), SecondHashes.of(schedule, execution));
             }
         } catch (Exception | HookError e) {
-            listener.note("the hashes of " + file + " could not be made: " + e);
+            listener.note("the hashes of " + file + " could not be generated: " + e);
         }
     }
 

@@ -17,7 +17,7 @@ public final class CheckOptions {
     @Option(
             names = "--check-every",
             paramLabel = "N",
-            description = "Check after every N-th step (default: 1, or as recorded).")
+            description = "Check invariants every N steps (default: 1, or as recorded).")
     private Integer every;
 
     /** Returns the given options as arguments of another command. */

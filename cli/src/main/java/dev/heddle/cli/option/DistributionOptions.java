@@ -26,7 +26,7 @@ public final class DistributionOptions {
     @Option(
             names = "--share",
             paramLabel = "K/N",
-            description = "Run only the K-th of N parts of the campaign; 'merge' puts the results together.")
+            description = "Run only the K-th of N parts of the campaign; 'merge' combines the results.")
     private String share;
 
     @Option(names = "--merged", hidden = true, description = "The results of all parts.")

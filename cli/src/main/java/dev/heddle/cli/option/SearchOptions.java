@@ -35,10 +35,10 @@ public final class SearchOptions {
     @Option(
             names = "--strategy",
             paramLabel = "NAME",
-            description = "The order of messages, see 'list' (default: random).")
+            description = "The message ordering strategy; see 'list' (default: random).")
     private String strategy;
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: a fresh one).")
+    @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: random).")
     private Long givenSeed;
 
     private long freshSeed = -1;
@@ -47,8 +47,8 @@ public final class SearchOptions {
             names = "--faults",
             paramLabel = "LIST|none|all",
             split = ",",
-            description = "The possible faults, separated by commas, see 'list'. 'all' is every fault of the network"
-                    + " and every one that the target tolerates (default: those that the target"
+            description = "The faults to inject, separated by commas; see 'list'. 'all' adds the network's"
+                    + " non-Byzantine faults to the default set (default: those that the target"
                     + " tolerates).")
     private List<String> faults = new ArrayList<>();
 
@@ -56,14 +56,14 @@ public final class SearchOptions {
             names = "--weights",
             paramLabel = "K=W",
             split = ",",
-            description = "The weights of events, relative to each other: command=5,crash=0.1"
-                    + " (default: drawn for each execution).")
+            description = "The relative weights of events, such as command=5,crash=0.1"
+                    + " (default: random per execution).")
     private List<String> weights = new ArrayList<>();
 
     @Option(
             names = "--commands",
             paramLabel = "N",
-            description = "The maximum number of commands in an execution (default: drawn for each execution).")
+            description = "The maximum number of commands in an execution (default: random per execution).")
     private Integer commands;
 
     @Option(

@@ -36,7 +36,7 @@ public final class TargetOptions {
     @Option(
             names = "--network",
             paramLabel = "KIND",
-            description = "fifo (keeps the order of messages, as TCP) or udp (loses, duplicates and reorders them)"
+            description = "fifo (keeps messages in order, like TCP) or udp (loses, duplicates and reorders them)"
                     + " (default: fifo).")
     private String network = NetworkKind.FIFO.id();
 
@@ -44,7 +44,7 @@ public final class TargetOptions {
             names = "--timing",
             paramLabel = "MODEL",
             description = "asynchronous (messages take any time, and timers fire at any time) or simulated (messages"
-                    + " take the latencies of a network, and timers fire when they are due)"
+                    + " have network latencies, and timers fire when they are due)"
                     + " (default: the target's preference, usually simulated).")
     private String timing = "";
 

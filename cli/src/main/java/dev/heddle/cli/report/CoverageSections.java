@@ -39,7 +39,7 @@ record CoverageSections(CoverageReport report) {
     private GrowthChart chart() {
         Growth growth = report.coverage().growth();
         List<Growth.Point> points = places().mapToObj(growth::at).toList();
-        return new GrowthChart("Coverage, from execution to execution", report.executions(), List.of(
+        return new GrowthChart("Coverage growth", report.executions(), List.of(
                 curve("kinds of message", points, Growth.Point::messages),
                 curve("kind of message or timer, with mode of node", points, Growth.Point::meetings),
                 curve("changes of mode", points, Growth.Point::transitions)));

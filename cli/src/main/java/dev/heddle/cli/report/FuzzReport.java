@@ -134,7 +134,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add("interrupted; what was found so far is saved");
         }
         if (tally().executions() == 0) {
-            lines.add("nothing was run: the time was used up before the first execution; give more with --time");
+            lines.add("nothing was run: the time limit expired before the first execution; increase --time");
         }
         if (result.finds().isEmpty()) {
             lines.add((interrupted ? "nothing was found: " : "no violation: ") + effort());
@@ -194,7 +194,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         lines.add(place(find));
         switch (find.verification().status()) {
             case DIVERGED -> lines.add("  NOT VERIFIED: a strict replay in a fresh JVM diverged, so the target"
-                    + " is not deterministic under control:");
+                    + " is not deterministic:");
             case REJECTED -> lines.add("  NOT VERIFIED: in a strict replay in a fresh JVM the target did something that"
                     + " cannot be controlled:");
             default -> { }

@@ -128,7 +128,7 @@ public record MinimizeReport(MinimizedFind result) {
                 : ", " + small.header().nodes() + " of " + Quantity.of(start.header().nodes(), "node");
         String early = switch (minimized.ending()) {
             case DONE -> "";
-            case TIME -> " (the time was used up)";
+            case TIME -> " (time limit reached)";
             case STOPPED -> " (interrupted)";
         };
         return String.format(Locale.ROOT,

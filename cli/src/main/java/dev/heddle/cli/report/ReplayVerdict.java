@@ -163,7 +163,7 @@ public record ReplayVerdict(
     private static List<String> suspects() {
         return List.of(
                 "  possible causes:",
-                "    the target's code, its options or the bugs switched on are not those of the recording",
+                "    the target's code, options or seeded bugs have changed since the recording",
                 "    iteration over Set.of, Map.of, or a hash set of enums or of objects without a hashCode",
                 "    a clock or random numbers reached through reflection or a JDK class",
                 "    state that outlives an execution: a static field, a cache, a file",

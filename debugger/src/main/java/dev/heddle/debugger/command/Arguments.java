@@ -18,7 +18,7 @@ final class Arguments {
         if (text.isEmpty()) {
             return otherwise;
         } else if (!number(text) || Integer.parseInt(text) == 0) {
-            throw new DebuggerException("invalid number of steps '" + text + "'; write a whole number from 1");
+            throw new DebuggerException("invalid number of steps '" + text + "'; use a positive integer");
         }
         return Integer.parseInt(text);
     }
@@ -34,7 +34,7 @@ final class Arguments {
     /** Throws an exception unless the text is empty. */
     static void none(String text) {
         if (!text.isEmpty()) {
-            throw new DebuggerException("unexpected argument '" + text + "': this command has none");
+            throw new DebuggerException("unexpected argument '" + text + "': this command takes none");
         }
     }
 

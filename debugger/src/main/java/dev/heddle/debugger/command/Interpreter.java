@@ -34,7 +34,7 @@ public final class Interpreter {
         commands.add(new DebuggerCommand(List.of("help", "h", "?"), "help [COMMAND]",
                 "list the commands, or explain one",
                 List.of(), this::help));
-        commands.add(new DebuggerCommand(List.of("quit", "q", "exit"), "quit", "end without saving", List.of(),
+        commands.add(new DebuggerCommand(List.of("quit", "q", "exit"), "quit", "exit without saving", List.of(),
                 this::quit));
     }
 
@@ -115,8 +115,8 @@ public final class Interpreter {
         if (name.isEmpty()) {
             commands.forEach(command -> view.text(row(command)));
             view.text("");
-            view.text("Every line of a schedule is a command, too: the event happens here. Name pending messages,"
-                    + " timers and tasks by their numbers in 'pending', or by words that match no other:");
+            view.text("Type any schedule line to insert that event at the current step. Name pending messages,"
+                    + " timers and tasks by their numbers in 'pending', or by words that identify them:");
             Faults.VOCABULARY.verbs().forEach(verb -> view.text("  " + verb.form().example()));
             view.text("Abbreviations: '3' delivers number 3; 'boot' boots all nodes; 'command n1 TEXT' comes from c1;"
                     + " any unambiguous prefix of a command.");

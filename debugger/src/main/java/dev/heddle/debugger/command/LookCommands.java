@@ -40,7 +40,7 @@ final class LookCommands {
                         List.of("N is a number in 'pending', PATTERN as for 'deliver', K by default the current step."),
                         this::why),
                 new DebuggerCommand(List.of("list", "l"), "list [all]", "list the events around the current step",
-                        List.of("'>' is the next event, '-' was not possible at its turn, '.' is after the end."),
+                        List.of("'>' is the next event, '-' was skipped as impossible, '.' is after the end."),
                         this::list),
                 new DebuggerCommand(List.of("where", "w"), "where", "show the current step and the next event",
                         List.of(), arguments -> view.where()));

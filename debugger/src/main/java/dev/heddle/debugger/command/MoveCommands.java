@@ -35,9 +35,9 @@ final class MoveCommands {
                 new DebuggerCommand(List.of("goto", "g"), "goto N", "go to step N; 0 is the beginning",
                         List.of(), this::goTo),
                 new DebuggerCommand(List.of("run", "r", "continue", "c"), "run",
-                        "go on to the next breakpoint, or to the end",
+                        "continue to the next breakpoint, or to the end",
                         List.of("With a task, as in 'run n1 TASK#1', it runs the task."), this::run),
-                new DebuggerCommand(List.of("until", "u"), "until SPEC", "go on to the first step that matches",
+                new DebuggerCommand(List.of("until", "u"), "until SPEC", "continue to the first step that matches",
                         List.of(STOPS, STATES, "Stops at a breakpoint. If no step matches, the position stays."),
                         this::until),
                 new DebuggerCommand(List.of("break", "br"), "break SPEC", "stop at every step that matches",
@@ -67,7 +67,7 @@ final class MoveCommands {
 
     private void back(String arguments) {
         if (session.position() == 0) {
-            throw new DebuggerException("this is the beginning");
+            throw new DebuggerException("already at the beginning");
         }
         if (arguments.isEmpty() || Arguments.number(arguments)) {
             session.goTo(Math.max(0, session.position() - Arguments.count(arguments, 1)));
@@ -155,7 +155,7 @@ final class MoveCommands {
     private void breaks(String arguments) {
         Arguments.none(arguments);
         if (breakpoints.lines().isEmpty()) {
-            view.text("there is no breakpoint");
+            view.text("no breakpoints");
         }
         breakpoints.lines().forEach(view::text);
     }

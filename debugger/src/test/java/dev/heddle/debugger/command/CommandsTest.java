@@ -55,7 +55,7 @@ class CommandsTest {
                 next: deliver n2 -> n3 Count{2} #1\
                 """, talk.say("back 2"));
         assertEquals("at the beginning of 8 steps\nnext: boot n1", talk.say("back 100"));
-        assertTrue(talk.refused("back").contains("this is the beginning"));
+        assertTrue(talk.refused("back").contains("already at the beginning"));
         assertTrue(talk.say("goto 8", "back Count").contains("after step 7 of 8"));
         assertTrue(talk.refused("back n1.count>5").contains("still after step 7"));
     }
@@ -201,7 +201,7 @@ class CommandsTest {
         assertTrue(talk.say("run").endsWith("break 2: n3.notes"));
         assertEquals("   1  Count\n   2  n3.notes", talk.say("breaks"));
         assertEquals("   2  n3.notes", talk.say("delete 1", "breaks"));
-        assertEquals("there is no breakpoint", talk.say("delete", "breaks"));
+        assertEquals("no breakpoints", talk.say("delete", "breaks"));
         talk.say("goto 3", "break Count", "until n3.count=2");
         assertEquals(5, talk.session().position());
         talk.say("delete", "goto 3", "forget", "break n2.count>=2");

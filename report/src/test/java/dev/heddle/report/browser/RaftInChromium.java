@@ -54,7 +54,7 @@ class RaftInChromium extends Browsing {
     void theCampaignPageShowsItsCoverage() throws IOException {
         Page page = opened(1400, 900, written("raft-raft-45-1/campaign.html"));
         List<String> titles = page.texts("h2");
-        assertTrue(titles.containsAll(List.of("Coverage, from execution to execution", "Changes of mode")),
+        assertTrue(titles.containsAll(List.of("Coverage growth", "Changes of mode")),
                 titles::toString);
         List<String> rows = page.texts("tbody th");
         assertTrue(rows.containsAll(List.of("RequestVote", "ElectionTimeout", "Leader", "1,500")), rows::toString);

@@ -40,9 +40,9 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
         }
         String where = "it diverges at event " + diverged.divergence().event();
         if (header.violation().isEmpty()) {
-            throw verdict.failure(List.of(file + " cannot be followed any more: " + where),
+            throw verdict.failure(List.of(file + " no longer replays: " + where),
                     details(diverged.divergence()),
-                    List.of("if the actors are meant to behave like this now, record the schedule anew or remove it: "
+                    List.of("if the new behavior is intended, record the schedule again or remove it: "
                             + file));
         }
         Replay.Result lenient = replay(schedule, target, true);
@@ -84,7 +84,7 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
 
     private List<String> stale(String where, Divergence divergence) {
         return List.of(
-                file + " shows no violation, but cannot be followed exactly: " + where,
+                file + " shows no violation, but no longer replays exactly: " + where,
                 "  expected: " + divergence.expected(),
                 "  This is normal after the bug was fixed. If messages have changed, record the schedule again by"
                         + " fuzzing with the bug, or remove the file.");

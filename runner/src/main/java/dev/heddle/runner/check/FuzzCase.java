@@ -63,9 +63,9 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
         } else if (!find.replayable()) {
             return verdict.failure(
                     List.of(find.violation().headline(), "  " + origin),
-                    List.of("The schedule does not show this violation again after the scenario was loaded anew: the"
-                                    + " actors are not deterministic under control.",
-                            "Usual reasons: state in static fields, or iteration over a set of Set.of or HashSet."
+                    List.of("The schedule does not reproduce this violation with freshly loaded classes: the"
+                                    + " actors are not deterministic.",
+                            "Usual reasons: state in static fields, or iteration over a Set.of or HashSet."
                                     + " 'heddle audit' finds the reason."),
                     List.of("the schedule: " + find.schedule()));
         }
@@ -102,7 +102,7 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
             place = CorpusPlace.of(check.corpus(), name, Files.readString(file));
         } catch (IOException e) {
             return List.of(
-                    "cannot read the corpus " + check.corpus() + ", in which schedules are kept: " + e.getMessage());
+                    "cannot read the corpus " + check.corpus() + ": " + e.getMessage());
         }
         if (place.kept()) {
             return List.of("it is in the corpus already: " + place.file());

@@ -24,9 +24,9 @@ public record ScenarioName(String type, String method) {
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
             Object captured = lambda.getCapturedArg(i);
             if (i > 0 || !owner.isInstance(captured)) {
-                throw new UsageException("the scenario uses a value from outside of its function: "
+                throw new UsageException("the scenario's lambda captures a value: "
                         + (captured == null ? "null" : "a " + captured.getClass().getName())
-                        + "; create it within the function, because Heddle loads its class again");
+                        + "; create the value inside the lambda, because Heddle reloads the class");
             }
             type = captured.getClass();
         }
