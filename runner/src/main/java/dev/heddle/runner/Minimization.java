@@ -114,7 +114,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     /** Saves the explanation and the steps. An error here does not change the result. */
     private void saveTrace(Execution execution, String name) {
         try {
-            files.save(name, target.narrative().of(execution.schedule(), execution.violation()));
+            files.save(name, target.traceFormatter().of(execution.schedule(), execution.violation()));
         } catch (HookError | RuntimeException e) {
             context.listener().note(name + " could not be generated: " + e);
         }

@@ -13,7 +13,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.harness.world.World;
-import dev.heddle.minimizer.engine.Narrative;
+import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.List;
 
 /**
@@ -111,13 +111,13 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * if generating it fails.
      */
     public String trace(Result result, ResolvedTarget resolved) throws Exception {
-        String steps = Narrative.steps(schedule.header(), result.record());
+        String steps = TraceFormatter.steps(schedule.header(), result.record());
         if (!(result.outcome() instanceof Outcome.Violated violated)) {
             return steps;
         }
         try {
             return HangGuard.call(
-                    () -> resolved.narrative().of(result.executed(), result.record(), violated), new Heartbeat());
+                    () -> resolved.traceFormatter().of(result.executed(), result.record(), violated), new Heartbeat());
         } catch (HookError | RuntimeException failed) {
             return steps;
         }

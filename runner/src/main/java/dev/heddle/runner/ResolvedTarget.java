@@ -12,7 +12,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.invariants.GeneralInvariants;
-import dev.heddle.minimizer.engine.Narrative;
+import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -145,8 +145,8 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return RunOptions.of(header);
     }
 
-    public Narrative narrative() {
-        return new Narrative(anotherOfAnySize(), this::withoutBugs, invariants(), runOptions());
+    public TraceFormatter traceFormatter() {
+        return new TraceFormatter(anotherOfAnySize(), this::withoutBugs, invariants(), runOptions());
     }
 
     private static Target create(TargetFactory factory, Header header) {

@@ -1,6 +1,6 @@
 package dev.heddle.report.page;
 
-import dev.heddle.minimizer.account.FirstDifference;
+import dev.heddle.minimizer.explanation.FirstDifference;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.json.Json;

@@ -9,7 +9,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Escapes;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Outcome.Violated;
-import dev.heddle.minimizer.account.FirstDifference;
+import dev.heddle.minimizer.explanation.FirstDifference;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;

@@ -67,7 +67,7 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
         if (result.outcome() instanceof Outcome.Violated violated) {
             throw verdict.failure(
                     List.of(name() + ": " + violated.violation().headline(), "  when " + file + " is replayed" + how),
-                    Verdict.lines(target.narrative().of(result.executed(), violated.violation())),
+                    Verdict.lines(target.traceFormatter().of(result.executed(), violated.violation())),
                     List.of("replay it alone:", "  " + verdict.replay(file)));
         } else if (result.outcome() instanceof Outcome.Rejected rejected) {
             throw verdict.rejected(rejected.uncontrolled(), file.toString(), file);

@@ -90,8 +90,8 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
 
     private static List<String> explanation(SavedFind find, Minimized minimized, ResolvedTarget target) {
         return Verdict.lines(minimized == null
-                ? target.narrative().of(find.find().schedule(), find.violation())
-                : target.narrative().of(minimized.execution().schedule(), minimized.execution().violation()));
+                ? target.traceFormatter().of(find.find().schedule(), find.violation())
+                : target.traceFormatter().of(minimized.execution().schedule(), minimized.execution().violation()));
     }
 
     /** Returns instructions for keeping the schedule in the corpus without replacing an existing file. */

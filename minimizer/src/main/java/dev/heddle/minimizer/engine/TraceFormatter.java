@@ -11,7 +11,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.minimizer.account.Explanation;
+import dev.heddle.minimizer.explanation.Explanation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.function.IntFunction;
  * @param right creates the target without its bugs, if it has any and works without them
  * @param invariants the ids of the invariants to check
  */
-public record Narrative(
+public record TraceFormatter(
         IntFunction<Target> targets,
         IntFunction<Optional<Target>> right,
         Collection<String> invariants,

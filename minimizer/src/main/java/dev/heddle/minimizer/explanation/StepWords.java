@@ -1,4 +1,4 @@
-package dev.heddle.minimizer.account;
+package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.run.NodeChange.FieldChange;

@@ -1,4 +1,4 @@
-package dev.heddle.minimizer.account;
+package dev.heddle.minimizer.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

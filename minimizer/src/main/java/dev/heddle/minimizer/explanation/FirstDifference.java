@@ -1,4 +1,4 @@
-package dev.heddle.minimizer.account;
+package dev.heddle.minimizer.explanation;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
