@@ -17,7 +17,7 @@ final class JUnitExport {
     @Option(
             names = "--corpus",
             paramLabel = "DIR",
-            description = "With --junit: the folder of the copy (default: src/test/heddle).")
+            description = "With --junit: the corpus folder (default: src/test/heddle).")
     private String corpus = "src/test/heddle";
 
     @Option(
@@ -31,7 +31,6 @@ final class JUnitExport {
         return out;
     }
 
-    /** Returns true if {@code --junit} was given. */
     boolean chosen() {
         return chosen;
     }

@@ -18,8 +18,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. In a life
- * cycle the goal <code>verify</code> fails the build for them; on the command line this goal does.
+ * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. This goal
+ * fails the build if invoked directly; if bound to a phase, it leaves that to <code>verify</code>.
  */
 @Mojo(name = "fuzz", defaultPhase = LifecyclePhase.INTEGRATION_TEST,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
@@ -88,7 +88,7 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.invariants")
     private List<String> invariants;
 
-    /** The number of steps from one check to the next. */
+    /** The number of steps between invariant checks. */
     @Parameter(property = "heddle.checkEvery")
     private String checkEvery;
 
@@ -107,7 +107,7 @@ final class FuzzMojo extends HeddleMojo {
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
         if (scenarios == null || scenarios.isEmpty()) {
-            throw new MojoExecutionException("no scenario is named; name the class with <scenarios><scenario>"
+            throw new MojoExecutionException("no scenario is configured; set the class with <scenarios><scenario>"
                     + "com.example.MyScenario</scenario></scenarios> in the plugin's configuration, or with"
                     + " -Dheddle.scenarios=com.example.MyScenario");
         }
@@ -182,10 +182,10 @@ final class FuzzMojo extends HeddleMojo {
         } else if (keep) {
             Files.createDirectories(place.file().getParent());
             Files.writeString(place.file(), contents(schedule));
-            return List.of("kept as " + kept + ": commit it, and goal replay follows it in each build");
+            return List.of("kept as " + kept + ": commit it, and heddle:replay runs it in each build");
         }
         String folder = Files.isDirectory(base().resolve(corpus())) ? "" : "mkdir -p " + corpus() + " && ";
-        return List.of("keep it, so that goal replay follows it in each build:",
+        return List.of("keep it, so that heddle:replay runs it in each build:",
                 "  " + folder + "cp -i " + schedule + " " + kept);
     }
 }

@@ -39,13 +39,13 @@ record CoverageSections(CoverageReport report) {
     private GrowthChart chart() {
         Growth growth = report.coverage().growth();
         List<Growth.Point> points = places().mapToObj(growth::at).toList();
-        return new GrowthChart("Coverage, from execution to execution", report.executions(), List.of(
+        return new GrowthChart("Coverage growth", report.executions(), List.of(
                 curve("kinds of message", points, Growth.Point::messages),
                 curve("kind of message or timer, with mode of node", points, Growth.Point::meetings),
                 curve("changes of mode", points, Growth.Point::transitions)));
     }
 
-    /** Returns numbers of executions, evenly spaced on a logarithmic scale, up to all of them. */
+    /** Returns the chart's x values: execution counts, evenly spaced on a logarithmic scale. */
     private LongStream places() {
         double decades = StrictMath.log10(report.executions());
         return LongStream.rangeClosed(0, POINTS)

@@ -20,7 +20,7 @@ import java.util.Locale;
  * @param expected the recorded violation's shape, or empty
  * @param result the replay, or null if the schedule could not be replayed
  * @param exit the exit code
- * @param message one line
+ * @param message a one-line summary
  */
 public record ReplayVerdict(
         String file, ScheduleFile source, String expected, Replay.Result result, int exit, String message) {
@@ -127,7 +127,6 @@ public record ReplayVerdict(
                 .put("text", source.text(event));
     }
 
-    /** Returns the lines for people. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(file + ": " + message + (result == null ? "" : figures()));
@@ -164,7 +163,7 @@ public record ReplayVerdict(
     private static List<String> suspects() {
         return List.of(
                 "  possible causes:",
-                "    the target's code, its options or the bugs switched on are not those of the recording",
+                "    the target's code, options or seeded bugs have changed since the recording",
                 "    iteration over Set.of, Map.of, or a hash set of enums or of objects without a hashCode",
                 "    a clock or random numbers reached through reflection or a JDK class",
                 "    state that outlives an execution: a static field, a cache, a file",

@@ -8,17 +8,17 @@ final class Arguments {
 
     private Arguments() {}
 
-    /** Returns true for a whole number from 0. */
+    /** Returns true for a non-negative integer. */
     static boolean number(String text) {
         return !text.isEmpty() && text.length() <= MAX_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** Returns a number from 1, or the default for an empty text. */
+    /** Parses a positive integer; returns the default for an empty string. */
     static int count(String text, int otherwise) {
         if (text.isEmpty()) {
             return otherwise;
         } else if (!number(text) || Integer.parseInt(text) == 0) {
-            throw new DebuggerException("invalid number of steps '" + text + "'; write a whole number from 1");
+            throw new DebuggerException("invalid number of steps '" + text + "'; use a positive integer");
         }
         return Integer.parseInt(text);
     }
@@ -34,7 +34,7 @@ final class Arguments {
     /** Throws an exception unless the text is empty. */
     static void none(String text) {
         if (!text.isEmpty()) {
-            throw new DebuggerException("unexpected argument '" + text + "': this command has none");
+            throw new DebuggerException("unexpected argument '" + text + "': this command takes none");
         }
     }
 

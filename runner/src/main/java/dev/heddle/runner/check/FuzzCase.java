@@ -63,9 +63,9 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
         } else if (!find.replayable()) {
             return verdict.failure(
                     List.of(find.violation().headline(), "  " + origin),
-                    List.of("The schedule does not show this violation again after the scenario was loaded anew: the"
-                                    + " actors are not deterministic under control.",
-                            "Usual reasons: state in static fields, or iteration over a set of Set.of or HashSet."
+                    List.of("The schedule does not reproduce this violation with freshly loaded classes: the"
+                                    + " actors are not deterministic.",
+                            "Usual reasons: state in static fields, or iteration over a Set.of or HashSet."
                                     + " 'heddle audit' finds the reason."),
                     List.of("the schedule: " + find.schedule()));
         }
@@ -90,11 +90,11 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
 
     private static List<String> explanation(SavedFind find, Minimized minimized, ResolvedTarget target) {
         return Verdict.lines(minimized == null
-                ? target.narrative().of(find.find().schedule(), find.violation())
-                : target.narrative().of(minimized.execution().schedule(), minimized.execution().violation()));
+                ? target.traceFormatter().of(find.find().schedule(), find.violation())
+                : target.traceFormatter().of(minimized.execution().schedule(), minimized.execution().violation()));
     }
 
-    /** Returns instructions for keeping the schedule in the corpus without replacing another one. */
+    /** Returns instructions for keeping the schedule in the corpus without replacing an existing file. */
     private List<String> keeping(Path file, Violation violation) {
         String name = CorpusPlace.name(scenario.type(), violation.invariant(), check.seed());
         CorpusPlace place;
@@ -102,7 +102,7 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
             place = CorpusPlace.of(check.corpus(), name, Files.readString(file));
         } catch (IOException e) {
             return List.of(
-                    "cannot read the corpus " + check.corpus() + ", in which schedules are kept: " + e.getMessage());
+                    "cannot read the corpus " + check.corpus() + ": " + e.getMessage());
         }
         if (place.kept()) {
             return List.of("it is in the corpus already: " + place.file());

@@ -11,20 +11,20 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.minimizer.account.Explanation;
+import dev.heddle.minimizer.explanation.Explanation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Writes an execution as a trace file: an explanation in words, then every step.
+ * Formats an execution as a trace file: an explanation, then every step.
  *
  * @param targets creates the target with a number of nodes
  * @param right creates the target without its bugs, if it has any and works without them
  * @param invariants the ids of the invariants to check
  */
-public record Narrative(
+public record TraceFormatter(
         IntFunction<Target> targets,
         IntFunction<Optional<Target>> right,
         Collection<String> invariants,
