@@ -37,7 +37,7 @@ public final class Recording {
         return steps;
     }
 
-    /** Returns the first outcome that makes the recording incomplete, rejected or diverged, or null. */
+    /** Returns the first outcome that was rejected or diverged, or null if the recording is complete. */
     public Outcome failure() {
         return failure;
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts events by a name of two parts, and records the execution in which each first happened. */
+/** Counts events by a two-part key, and records the first execution in which each key occurred. */
 final class Counts {
     private static final class Count {
         private long number;
@@ -21,7 +21,6 @@ final class Counts {
 
     private final Map<String, Map<String, Count>> counts = new HashMap<>();
 
-    /** Counts one occurrence. */
     void add(String one, String other, long execution) {
         add(one, other, 1, execution);
     }
@@ -46,7 +45,7 @@ final class Counts {
                 own.forEach((other, count) -> add(one, other, count.number, count.first)));
     }
 
-    /** Returns a row for each event, in order: the parts of its name, the count, and the first execution. */
+    /** Returns one row per key, sorted: both parts of the key, the count, and the first execution. */
     List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
         new TreeMap<>(counts).forEach((one, own) -> new TreeMap<>(own).forEach((other, count) ->
@@ -54,7 +53,7 @@ final class Counts {
         return rows;
     }
 
-    /** Adds a row of other counts. */
+    /** Merges a row in the format of {@link #rows}. */
     void addRow(List<String> row) {
         add(row.get(0), row.get(1), Long.parseLong(row.get(2)), Long.parseLong(row.get(3)));
     }
@@ -74,7 +73,7 @@ final class Counts {
         return counts.values().stream().flatMap(own -> own.values().stream()).mapToLong(c -> c.first).toArray();
     }
 
-    /** Returns the first execution with an event of each first part of a name, in no particular order. */
+    /** Like {@link #firsts}, but groups the keys by their first part. */
     long[] firstsOfKinds() {
         return counts.values().stream()
                 .mapToLong(own -> own.values().stream().mapToLong(c -> c.first).min().orElseThrow())

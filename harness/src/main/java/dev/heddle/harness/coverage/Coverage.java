@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Counts events over many executions: kinds of messages and timers by the mode of the node that handled them,
- * changes of mode, and events from outside.
+ * Event counts over many executions: messages and timers by the {@linkplain NodeView#mode mode} of the handling node,
+ * mode changes, commands and faults.
  */
 public final class Coverage {
     /** The mode of a node whose view has none. */
@@ -54,7 +54,7 @@ public final class Coverage {
             Counts counts = action instanceof Message ? messages : timers;
             counts.add(pending.kind(), before == null ? NO_MODE : before, execution);
         } else if (!(At.plain(action.toEvent()) instanceof Handover)) {
-            // If the fault of a faulty delivery did not happen, count a plain delivery.
+            // Skips a fault during a delivery if the handler ended before the fault.
             events.add(kind, "", execution);
         }
         if (acted >= 0) {
@@ -100,7 +100,7 @@ public final class Coverage {
         return rows;
     }
 
-    /** Adds a row of {@link #rows} of other executions. */
+    /** Merges a row in the format of {@link #rows}. */
     public void addRow(List<String> row) {
         groups().get(row.get(0)).addRow(row.subList(1, row.size()));
     }
@@ -141,7 +141,6 @@ public final class Coverage {
         return sorted;
     }
 
-    /** Returns the growth of the coverage over the executions. */
     public Growth growth() {
         long[] meetings = LongStream.concat(Arrays.stream(messages.firsts()), Arrays.stream(timers.firsts())).toArray();
         return new Growth(messages.firstsOfKinds(), meetings, transitions.firstsOfKinds());

@@ -1,7 +1,7 @@
 package dev.heddle.harness.disk;
 
 /**
- * Ends a handler whose node crashes in the middle of it, or that never ends by itself.
+ * Aborts a handler if its node crashes or if it loops forever.
  *
  * <p>It is a {@link VirtualMachineError} because Scala's {@code NonFatal} does not match those in any version, so
  * supervision never sees it.

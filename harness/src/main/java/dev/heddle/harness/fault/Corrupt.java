@@ -11,7 +11,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Replaces a pending message by one of its variants, counted from 1. The variant has its own text and occurrence. */
+/** Corruption of a pending message, which is replaced by a variant. Variants are numbered from 1. */
 public record Corrupt(Envelope message, int variant) implements MessageFault {
     private static final String VARIANT = " variant ";
     private static final Move MOVE = new AnyMessage("corrupt", 0.001, 0.1) {

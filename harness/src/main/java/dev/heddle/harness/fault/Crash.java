@@ -32,7 +32,6 @@ public record Crash(String node) implements NodeAction {
             return new Crash(world.nodeThatIs(true, i).name());
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
             "crash",
             List.of(new Verb(

@@ -41,7 +41,6 @@ public record Delay(String from, String to, long micros) implements ExternalActi
             return new Delay(from, to, roundMicros(rng.nextLogUniform(SHORTEST_MICROS, longest)));
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND =
             new FaultKind("delay", List.of(new Verb("delay n1 -> n2 4.2s", Delay::read)), List.of(MOVE));
 

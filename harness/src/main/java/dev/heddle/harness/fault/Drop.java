@@ -19,7 +19,6 @@ public record Drop(Envelope message) implements MessageFault {
             return new Loss(message);
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "drop",
                     List.of(new Verb("drop n1 -> n2 MESSAGE #1", (form, rest) -> new Drop(form.envelope(rest)))),

@@ -19,7 +19,6 @@ public record Duplicate(Envelope message) implements MessageFault {
             return new Doubling(message);
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "duplicate",
                     List.of(new Verb(

@@ -42,7 +42,7 @@ abstract class FaultDuringDelivery implements Action {
         return handover;
     }
 
-    /** Returns the number of deliveries that are possible now. In simulated time it is the next one only. */
+    /** Returns the number of deliveries that are possible now; at most 1 in simulated time. */
     static int count(World world) {
         if (world.simulated()) {
             return world.time().next() instanceof Pending ? 1 : 0;

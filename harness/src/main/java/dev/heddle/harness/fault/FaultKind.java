@@ -17,19 +17,16 @@ public final class FaultKind {
 
     /** The group that decides which options switch a fault on. */
     private enum Standing {
-        /** Part of every network and machine, so every target is expected to tolerate it. */
+        /** A fault that every target is expected to tolerate. */
         COMMON,
-        /**
-         * Not tolerated by every correct target; on only with all faults, by name, or if the target claims to tolerate
-         * it.
-         */
+        /** A fault that may break a correct target. Enabled by name, by {@code all}, or by the target itself. */
         HARSH,
         /** Tolerated by hardly any target; on only by name. */
         BYZANTINE
     }
 
     /**
-     * Creates a fault of every network.
+     * Creates a fault that applies to every kind of network.
      *
      * @param id the name on the command line
      * @param verbs the parsers of its event lines
@@ -55,7 +52,7 @@ public final class FaultKind {
         return new FaultKind(id, verbs, moves, EnumSet.of(network), cause, standing);
     }
 
-    /** Returns this fault, enabled only in executions that have another fault. */
+    /** Returns a copy that is enabled only in executions that also enable {@code other}. */
     FaultKind after(FaultKind other) {
         return new FaultKind(id, verbs, moves, networks, other, standing);
     }
@@ -85,7 +82,7 @@ public final class FaultKind {
         return moves;
     }
 
-    /** Returns true if the fault exists on a kind of network. Only some have connections that can break. */
+    /** Returns true if the fault can occur on this kind of network. */
     public boolean existsOn(NetworkKind network) {
         return networks.contains(network);
     }
@@ -100,7 +97,7 @@ public final class FaultKind {
         return standing == Standing.BYZANTINE;
     }
 
-    /** Returns the fault that decides if an execution has this one: the fault it depends on, or itself. */
+    /** Returns the fault that this fault is enabled together with (see {@link #after}), or this fault itself. */
     public FaultKind drawnWith() {
         return cause == null ? this : cause;
     }

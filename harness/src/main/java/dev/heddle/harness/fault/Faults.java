@@ -88,7 +88,7 @@ public final class Faults {
                 .findFirst();
     }
 
-    /** Returns the names of some faults on the command line, in the order of the list. */
+    /** Returns the command-line names of the faults, in the order of {@link #ALL}. */
     public static List<String> ids(Collection<FaultKind> kinds) {
         return those(kinds::contains).stream().map(FaultKind::id).toList();
     }

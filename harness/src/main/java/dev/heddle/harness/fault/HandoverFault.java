@@ -50,7 +50,7 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
         return during().concerns(node);
     }
 
-    /** Returns the delivery without the fault, and a crash between two deliveries. */
+    /** Returns the delivery without the fault, and a plain crash of the node. */
     @Override
     default List<Event> milderForms() {
         return List.of(during(), new Crash(nodes().get(0)));

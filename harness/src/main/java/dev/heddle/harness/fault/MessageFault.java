@@ -14,7 +14,7 @@ import java.util.List;
 
 /** A fault that the network inflicts on one message between two nodes. */
 interface MessageFault extends ReplayableEvent, Event.External {
-    /** Returns the message's name. */
+    /** Returns the identity of the affected message. */
     Envelope message();
 
     /** Returns the action for the pending message, or null if it is not possible. */

@@ -37,17 +37,14 @@ public abstract class Move {
     }
 
     /**
-     * Returns true if the action could repeat forever, alone or with its opposite. It is then chosen only after another
-     * action has become possible.
+     * Returns true if the move could keep an idle system running forever, as crashes and recoveries could. Such a move
+     * is chosen only while a move other than a fault is possible.
      */
     public boolean idle() {
         return false;
     }
 
-    /**
-     * Returns events of this kind that the minimizer may insert into an execution because one of them can make many
-     * others unnecessary.
-     */
+    /** Returns events that the minimizer may try to insert, because one such event can replace many others. */
     public List<Event> insertions(List<String> nodes) {
         return List.of();
     }
@@ -62,7 +59,7 @@ public abstract class Move {
      */
     public abstract Action at(World world, int i, Rng rng);
 
-    /** Returns the actions that happen at the same moment as one that {@link #at} has returned. */
+    /** Returns further actions that happen simultaneously with {@code first}, a result of {@link #at}. */
     public List<Action> atOnce(World world, Action first, Rng rng) {
         return List.of();
     }

@@ -7,13 +7,11 @@ import java.util.List;
 
 /** An action on one node, which may be up or down. */
 interface NodeAction extends ExternalAction {
-    /** Returns the node's name. */
     String node();
 
     /** Returns true if the action is possible now. */
     boolean possible(Node own);
 
-    /** Performs the action. */
     void applyTo(World world, Node own);
 
     @Override

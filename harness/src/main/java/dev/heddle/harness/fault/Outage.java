@@ -36,7 +36,6 @@ public final class Outage {
             return others;
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND =
             new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh();
 

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 
 /** Network partitions: cuts links between nodes, one way or both, and heals them. */
 public final class PartitionFault {
-    /** With more nodes, only the first ones are divided at random: the number of partitions must fit an int. */
+    /** The maximum number of nodes that are assigned a side at random, so that the number of splits fits an int. */
     private static final int MAX_CHOSEN = 20;
 
     private static final Move CUT = new Move("cut", 0.001, 0.05) {
@@ -76,7 +76,6 @@ public final class PartitionFault {
             return new Heal(pair.from(), pair.to());
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
             "partition",
             List.of(

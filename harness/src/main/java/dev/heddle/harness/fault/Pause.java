@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
  * @param millis the length of the pause, in milliseconds
  */
 public record Pause(String node, long millis) implements TimedNodeFault {
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = TimedNodeFault.kind("pause", 0.0005, 0.025, 10, world -> true, Pause::new);
 
     @Override

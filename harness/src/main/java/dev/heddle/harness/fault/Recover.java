@@ -27,7 +27,6 @@ public record Recover(String node) implements NodeAction {
             return new Recover(world.nodeThatIs(false, i).name());
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "recover",
                     List.of(new Verb("recover n1", (form, rest) -> new Recover(form.name(rest)))),

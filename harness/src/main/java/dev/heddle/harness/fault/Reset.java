@@ -47,7 +47,6 @@ public record Reset(String from, String to) implements ExternalAction {
             throw new IndexOutOfBoundsException(i);
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "reset",
                     List.of(new Verb("reset n1 -> n2", (form, rest) -> {

@@ -27,7 +27,6 @@ public final class ServiceFault {
             return new ThrowFault.Attempt(answers.get(i));
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind("service", List.of(), List.of(MOVE)).harsh();
 
     private ServiceFault() {}

@@ -7,9 +7,9 @@ import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
 /**
- * Ends all faults and begins the fair end of the execution.
+ * Begins the fair end: the last phase of an execution, in which the system runs without faults.
  *
- * <p>The steps of the fair end are determined, so schedules do not contain them and a replay computes them again.
+ * <p>The steps of the fair end follow a fixed rule, so schedules do not contain them and a replay computes them again.
  *
  * @param millis the longest virtual time of the fair end, in milliseconds
  */

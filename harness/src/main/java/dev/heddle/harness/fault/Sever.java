@@ -36,7 +36,6 @@ public record Sever(String from, String to) implements ExternalAction {
             return one.leavesCore(world) ? one : null;
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "sever",
                     List.of(new Verb("sever n1 -> n2", (form, rest) -> {

@@ -9,7 +9,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** An orderly shutdown of a node, as in a rolling update. Only nodes that are processes of their own can do it. */
+/** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
 public record Shutdown(String node) implements NodeAction {
     private static final Move MOVE = new Move("shutdown", 0.0005, 0.025) {
         @Override
@@ -27,7 +27,6 @@ public record Shutdown(String node) implements NodeAction {
             return new Shutdown(world.nodeThatIs(true, i).name());
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
             "shutdown", List.of(new Verb("shutdown n1", (form, rest) -> new Shutdown(form.name(rest)))), List.of(MOVE));
 

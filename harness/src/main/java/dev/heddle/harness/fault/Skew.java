@@ -38,7 +38,6 @@ public record Skew(String node, long aheadMillis) implements NodeAction {
             return one.possible(world) ? one : null;
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND =
             new FaultKind("skew", List.of(new Verb("skew n1 +500ms", Skew::read)), List.of(MOVE)).harsh();
 

@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
  * @param millis the additional time, in milliseconds
  */
 public record SlowService(String node, long millis) implements TimedNodeFault {
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = TimedNodeFault.kind(
             "slow-service", 0.005, 0.5, 100, world -> world.time().usesServices(), SlowService::new).harsh();
 

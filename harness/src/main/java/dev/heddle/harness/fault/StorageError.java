@@ -31,7 +31,6 @@ public record StorageError(String node, DiskError error) implements NodeAction {
             return one.possible(world) ? one : null;
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "storage", List.of(new Verb("storage-error n1 write", StorageError::read)), List.of(MOVE))
             .harsh();

@@ -27,7 +27,6 @@ public record ThrowFault(Handover during) implements HandoverFault {
             return pending == null ? null : new Attempt(pending);
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "exception",
                     List.of(new Verb("throw n1 during deliver n2 -> n1 MESSAGE #1", ThrowFault::read)),

@@ -27,7 +27,7 @@ interface TimedNodeFault extends NodeAction {
     Event lasting(long otherMillis);
 
     /**
-     * Returns the kind of fault with its event line and its move. The length is drawn up to a minute.
+     * Creates a {@link FaultKind} whose faults last a random time of up to a minute.
      *
      * @param hasEffect returns true if the fault can make a difference in the execution
      */

@@ -29,7 +29,7 @@ public final class Campaign {
     private final Supplier<Target> targets;
     private final CampaignOptions options;
     private final ExecutionQueue queue;
-    /** The number after the highest one that a worker has taken. */
+    /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
     /** The find with the lowest execution number, by shape. */
     private final Map<String, Find> finds = new HashMap<>();
@@ -100,10 +100,10 @@ public final class Campaign {
         queue.stop();
     }
 
-    /** Returns the finds so far: the one with the lowest execution number, or one for each shape with keep-going. */
+    /** Returns the earliest find so far or, with keep-going, the earliest find of each shape. */
     public List<Find> finds() {
         synchronized (finds) {
-            // Finds above the one that ends the campaign depend on the number of workers.
+            // Ignore finds after the first fatal find, because they depend on the number of workers.
             long last = finds.values().stream()
                     .filter(Campaign::ends)
                     .mapToLong(Find::execution)
@@ -117,7 +117,7 @@ public final class Campaign {
         }
     }
 
-    /** Returns the counts of all workers so far, without those that are known at the end only. */
+    /** Returns the running totals of all workers, without coverage and invariant statistics. */
     public Tally counts() {
         return workers.stream().map(Worker::counts).reduce(Tally.NONE, Tally::plus).lasting(nanos());
     }
@@ -176,7 +176,7 @@ public final class Campaign {
         stop();
     }
 
-    /** Waits for all workers, or for those that do not hang if one does. Returns true if a worker hangs. */
+    /** Waits until every worker has ended or hangs. Returns true if any worker hangs. */
     private boolean supervise(Runnable tick) {
         Set<Worker> hanging = new HashSet<>();
         for (Worker worker = awaited(hanging); worker != null; worker = awaited(hanging)) {
@@ -198,7 +198,7 @@ public final class Campaign {
         if (worker.hasBegun()) {
             found(find);
         } else {
-            // The target does not open here. Other processes of the campaign may be able to open it.
+            // Opening the target hangs in this process. Other processes of the campaign may still succeed.
             keep(find);
             stop();
         }

@@ -15,6 +15,6 @@ public interface ExecutionQueue {
      */
     void found(Find find, boolean last);
 
-    /** Ends the work of this process soon. */
+    /** Stops handing out executions to this process. */
     void stop();
 }

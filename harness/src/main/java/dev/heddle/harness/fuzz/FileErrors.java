@@ -47,7 +47,7 @@ public final class FileErrors {
         return to(there.resolve("file"), e);
     }
 
-    /** Returns the message of an exception with the kind of the error. */
+    /** Returns the exception's type in plain words, followed by its message. */
     public static String words(Exception e) {
         String kind = e.getClass().getSimpleName().replaceFirst("(.)(Exception|IOException)$", "$1")
                 .replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);

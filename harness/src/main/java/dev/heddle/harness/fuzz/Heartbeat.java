@@ -3,7 +3,7 @@ package dev.heddle.harness.fuzz;
 import dev.heddle.harness.run.Coordinator;
 import java.util.function.LongSupplier;
 
-/** The step counter of a coordinator that is created later. Until then the target counts as opening. */
+/** The step counter that a watchdog reads. Reports {@link Watchdog#OPENING} until a coordinator is set. */
 public final class Heartbeat implements LongSupplier {
     private volatile boolean opening = true;
     private volatile Coordinator coordinator;
@@ -13,7 +13,7 @@ public final class Heartbeat implements LongSupplier {
         opening = true;
     }
 
-    /** Follows a coordinator from now on, or none if it is null. */
+    /** Sets the coordinator whose steps are counted; may be null. */
     public void of(Coordinator running) {
         coordinator = running;
         opening = false;

@@ -15,7 +15,7 @@ public final class LocalQueue implements ExecutionQueue {
     private volatile boolean stopped;
 
     /**
-     * Returns every {@code step}-th execution below the limits of a campaign, whose time begins now.
+     * Creates a queue of every {@code step}-th execution. The campaign's time limit starts now.
      *
      * @param first the number of the first execution, from 0
      */

@@ -12,18 +12,17 @@ import java.util.TreeMap;
  * @param commands the number of clients' commands in these executions
  * @param answers the number of answers to clients in these executions
  * @param undecided the number of undecided executions by the id of the invariant, without zeros
- * @param unjudged the conditions that occurred in no execution, by the id of the invariant that needs them; null if
- *     this is not known
+ * @param unjudged the unmet precondition of each invariant that was never checked, by id; null if unknown
  * @param coverage the events of these executions, or null if they were not counted
  * @param nanos the duration of the search; that of the longest part if several parts ran at the same time
  */
 public record Tally(
         long executions, long deliveries, long commands, long answers, SortedMap<String, Long> undecided,
         SortedMap<String, String> unjudged, Coverage coverage, long nanos) {
-    /** The counts of no execution. */
+    /** An empty tally. */
     public static final Tally NONE = new Tally(0, 0, 0, 0, new TreeMap<>(), null, null, 0);
 
-    /** Returns the counts of both parts together. */
+    /** Returns the sum of both tallies. */
     public Tally plus(Tally other) {
         SortedMap<String, Long> sum = new TreeMap<>(undecided);
         other.undecided.forEach((id, count) -> sum.merge(id, count, Long::sum));
@@ -33,7 +32,6 @@ public record Tally(
                 Math.max(nanos, other.nanos));
     }
 
-    /** Returns the same counts with another duration. */
     Tally lasting(long duration) {
         return new Tally(executions, deliveries, commands, answers, undecided, unjudged, coverage, duration);
     }

@@ -18,7 +18,7 @@ record ThreadSample(Activity activity, long wallNanos, long cpuNanos, long proce
     /** The maximum time that counts between two samples, because the machine may have been suspended. */
     static final long LONGEST_GAP_NANOS = 200_000_000L;
 
-    /** A thread or process is idle if it uses less than this fraction of the time. */
+    /** A thread or process is idle if its CPU time is below {@code 1 / IDLE_PART} of the elapsed time. */
     private static final int IDLE_PART = 50;
 
     private static final int STACK_DEPTH = 256;
@@ -36,7 +36,6 @@ record ThreadSample(Activity activity, long wallNanos, long cpuNanos, long proce
         SUSPENDED
     }
 
-    /** Samples a thread. */
     static ThreadSample of(Thread thread) {
         long id = thread.getId();
         return new ThreadSample(

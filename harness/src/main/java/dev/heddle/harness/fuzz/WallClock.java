@@ -3,7 +3,7 @@ package dev.heddle.harness.fuzz;
 /**
  * The only access of the engine to the machine's clock, for budgets, hangs and reports.
  *
- * <p>No choice and no file except a summary may depend on it.
+ * <p>Only summaries may depend on this clock, never choices or schedules.
  */
 public final class WallClock {
     private WallClock() {}

@@ -31,7 +31,7 @@ public final class Watchdog {
     private long spentNanos;
 
     /**
-     * Watches some work from now on.
+     * Creates a watchdog.
      *
      * @param first the thread that the work begins in; an execution may go on in others
      * @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens

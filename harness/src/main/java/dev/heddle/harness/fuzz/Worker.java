@@ -135,7 +135,7 @@ final class Worker extends Thread {
         return watchdog.look();
     }
 
-    /** Returns the counts so far, without those that are known at the end only. */
+    /** Returns the running totals, without coverage and invariant statistics. */
     Tally counts() {
         return new Tally(executions, deliveries, commands, answers, new TreeMap<>(), null, null, 0);
     }

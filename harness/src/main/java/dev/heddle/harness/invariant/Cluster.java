@@ -27,13 +27,13 @@ public interface Cluster {
 
     /**
      * Returns true if every node was started before any client sent a command. Otherwise messages to a node that had
-     * not started yet may have been lost without a fault. By default true, for the simple clusters of tests.
+     * not started yet may have been lost without a fault.
      */
     default boolean startedBeforeCommands() {
         return true;
     }
 
-    /** Returns the text of a value of the target, which is the same in every run. */
+    /** Renders a value of the target as text that is the same in every run. */
     default String text(Object value) {
         return StableText.of(value);
     }

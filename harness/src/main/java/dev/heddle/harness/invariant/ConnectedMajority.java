@@ -22,7 +22,7 @@ public final class ConnectedMajority {
         return !nodes.isEmpty() && exists((BitSet) nodes.clone(), Math.min(outside, MOST_OUTSIDE), link);
     }
 
-    /** Searches by leaving out one of any two nodes that are not connected. */
+    /** Finds two nodes that are not connected, and tries leaving out each in turn. */
     private static boolean exists(BitSet nodes, int outside, Link link) {
         for (int one = nodes.nextSetBit(0); one >= 0; one = nodes.nextSetBit(one + 1)) {
             for (int other = nodes.nextSetBit(one + 1); other >= 0; other = nodes.nextSetBit(other + 1)) {

@@ -1,9 +1,9 @@
 package dev.heddle.harness.invariant;
 
 /**
- * An exception that left an actor's handler.
+ * An exception thrown by an actor's handler.
  *
- * @param node the node whose handler it left
+ * @param node the index of the actor's node
  * @param actor the actor's name, such as {@code n1/worker}
  * @param cause the exception itself, or an {@link UnreadableException} if its methods fail
  */

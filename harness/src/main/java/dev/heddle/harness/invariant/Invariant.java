@@ -14,8 +14,7 @@ public interface Invariant {
     }
 
     /**
-     * Returns the condition that an execution must meet so that there is something to check, as a noun phrase. Reports
-     * show the condition if no execution met it.
+     * Returns the precondition for checking this invariant, as a noun phrase. Reports show it if no execution met it.
      */
     default String needs() {
         return "a node that shows its state, or a client's command";

@@ -12,8 +12,8 @@ public interface Monitor {
     Violation afterStep(Cluster cluster, int acted);
 
     /**
-     * Returns true if something that must happen by the end of a fair end has not happened yet. Called during the fair
-     * end, which is over as soon as this is false for all monitors.
+     * Returns true while a liveness property is not yet satisfied. The fair end stops early once all monitors return
+     * false.
      */
     default boolean awaits(Cluster cluster) {
         return false;
@@ -30,8 +30,8 @@ public interface Monitor {
     }
 
     /**
-     * Returns false if the execution gave the monitor nothing to check. Called at most once, at the end. An execution
-     * without any of the views and commands that the monitor read counts as unchecked anyway.
+     * Returns false if the execution gave the monitor nothing to check. Called at most once, at the end, and not at all
+     * if the monitor asked for views or commands and never got any.
      */
     default boolean judged() {
         return true;

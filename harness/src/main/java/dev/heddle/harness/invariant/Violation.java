@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param nodes the names of the nodes that violate it, in the order of the detail, without duplicates
  * @param kind a text that distinguishes violations of one invariant, without names of nodes (for an exception its class
  *     and top frame in the target), or empty
- * @param detail one line for people
+ * @param detail a one-line description
  */
 public record Violation(String invariant, List<String> nodes, String kind, String detail) {
     public Violation {
@@ -22,7 +22,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
         detail = StableText.of(detail);
     }
 
-    /** The end of the kind of an exception without a stack trace. */
+    /** The suffix of {@link #kind} for an exception without a stack trace. It matches any location. */
     public static final String NOWHERE = "@?";
 
     /** Creates a violation without a kind. */
@@ -35,7 +35,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
         return sameShape(other.shape());
     }
 
-    /** Returns true if this violation has a shape, as returned by {@link #shape}. */
+    /** Returns true if this violation matches the given {@link #shape}. */
     public boolean sameShape(String other) {
         return shape().equals(other) || covers(shape(), other) || covers(other, shape());
     }
@@ -45,12 +45,12 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
                 && (other + "@").startsWith(shape.substring(0, shape.length() - NOWHERE.length()) + "@");
     }
 
-    /** Returns a one-line summary for people. */
+    /** Returns a one-line summary. */
     public String headline() {
         return invariant + " violated" + (nodes.isEmpty() ? "" : " by " + String.join(", ", nodes)) + ": " + detail;
     }
 
-    /** Returns the invariant and kind as one line without surrounding spaces. */
+    /** Returns the shape: the invariant's id and the kind. Violations of equal shape count as the same bug. */
     public String shape() {
         return kind.isEmpty() ? invariant : invariant + " " + kind;
     }

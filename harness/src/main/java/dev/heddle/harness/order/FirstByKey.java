@@ -16,7 +16,6 @@ abstract class FirstByKey implements DeliveryPolicy {
         salt = rng.nextLong();
     }
 
-    /** Returns the key of a message. */
     abstract long key(Message message);
 
     /** Called after a message has been chosen. Returns true to choose again. */
@@ -25,7 +24,7 @@ abstract class FirstByKey implements DeliveryPolicy {
     @Override
     public final int message(World world, int count) {
         int first = first(world);
-        // Asked only once, as the delayed message may be the only one.
+        // Choose again at most once, because there may be no other message.
         return chose(world, world.network().message(first)) ? first(world) : first;
     }
 
@@ -46,7 +45,7 @@ abstract class FirstByKey implements DeliveryPolicy {
         return first;
     }
 
-    /** Returns a random priority above 0 that depends only on the value and the execution. */
+    /** Returns a non-negative random priority that depends only on the value and the execution. */
     final long priority(long of) {
         return Mix64.mix(salt, of) >>> 2;
     }

@@ -12,7 +12,6 @@ public final class LogUniform {
         logOfRatio = StrictMath.log(high / low);
     }
 
-    /** Draws a number. */
     public double next(Rng rng) {
         return low * StrictMath.exp(rng.nextDouble() * logOfRatio);
     }

@@ -38,8 +38,8 @@ public final class NodeRandom {
     }
 
     /**
-     * Restarts the sequence for a time, unless it has begun already. In simulated time, the numbers depend on the time
-     * instead of the incarnation and earlier draws.
+     * Reseeds the sequence if the time has changed. In simulated time, the numbers depend on the time instead of the
+     * incarnation and earlier draws.
      */
     public NodeRandom at(long timeNanos) {
         if (timeNanos != nanos) {

@@ -25,8 +25,7 @@ import java.util.stream.Collectors;
 /**
  * Runs executions of one target, one after the other, on one thread.
  *
- * <p>Only the thread that created it may use it. {@link #heartbeat} and {@link #world} are the exceptions, for a
- * watchdog.
+ * <p>Not thread-safe, except that a watchdog may call {@link #heartbeat} and {@link #world}.
  */
 public final class Coordinator implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
@@ -92,7 +91,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Checks the state after the last step, and takes the next step. Returns false if the execution is over. */
         boolean next() {
-            // The last step has not ended if its handler sleeps.
+            // If a handler is asleep, World.apply has not returned and has not cleared the caches.
             world.changed();
             outcome = action == null ? null : checked();
             if (outcome == null) {
@@ -131,7 +130,7 @@ public final class Coordinator implements AutoCloseable {
         return world.fairEnd().begun() || world.deliveries() < options.maxDeliveries() && steps < options.maxSteps();
     }
 
-    /** Ends the execution, after a final check if the last steps were not checked. */
+    /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
     private Outcome ended(Ending ending, long steps, boolean fair) {
         Violation violation = steps % options.checkEvery() == 0 ? null : checkAll();
         boolean broken = violation != null;
@@ -180,9 +179,9 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the interventions in simulated time and the end of the execution. */
+    /** Returns the commands and faults of an execution in simulated time, including a final event. */
     private List<Event> interventions() {
-        // A fault during a delivery may not have happened, and then the delivery is no intervention.
+        // If a handler ended before its fault, only a plain delivery remains. Leave it out.
         List<Event> events = world.history().events().stream()
                 .filter(event -> !(At.plain(event) instanceof Handover))
                 .collect(Collectors.toList());
@@ -193,26 +192,21 @@ public final class Coordinator implements AutoCloseable {
         return events;
     }
 
-    /** Returns the target. */
     public Target target() {
         return target;
     }
 
-    /**
-     * Returns the conditions that occurred in no execution so far, by the id of the invariant that needs them. Call it
-     * between executions.
-     */
+    /** Returns the unmet precondition of each invariant that was never checked, by id. Call it between executions. */
     public SortedMap<String, String> unjudged() {
         return monitors.unjudged();
     }
 
-    /** Returns the run options. */
     public RunOptions options() {
         return options;
     }
 
     /**
-     * Returns the number of the running step, counted over all executions, or 0 between two steps. The number stops
+     * Returns the number of the running step, counted over all executions, or 0 between executions. The number stops
      * changing if a handler hangs.
      */
     public long heartbeat() {

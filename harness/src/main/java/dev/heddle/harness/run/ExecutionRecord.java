@@ -14,7 +14,7 @@ import java.util.List;
 public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<Message> messages) {
     /** The shortest quiet period, in steps. */
     private static final int QUIET = 10;
-    /** The number of steps before the end of a quiet period that do not belong to it, since they may explain it. */
+    /** The number of steps cut from the end of a quiet period, because they may explain the next change. */
     private static final int BEFORE_CHANGE = 3;
 
     /**
@@ -45,7 +45,7 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
         return change != null && names.contains(change.node()) && !change.fields().isEmpty();
     }
 
-    /** Returns the indexes of the steps in quiet periods of simulated time: many steps by rule that change no state. */
+    /** Returns the indexes of the steps in quiet periods: long runs of automatic steps that change no state. */
     public BitSet quiet() {
         BitSet quiet = new BitSet();
         int from = 0;
@@ -60,7 +60,7 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
         return quiet;
     }
 
-    /** Returns true if every step did the same in both executions; their log lines may differ. */
+    /** Returns true if both executions have equal steps, ignoring log lines. */
     public boolean sameAs(ExecutionRecord other) {
         boolean same = steps.size() == other.steps.size();
         for (int i = 0; same && i < steps.size(); i++) {

@@ -32,7 +32,7 @@ final class Monitors {
         monitors = new Monitor[invariants.size()];
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
-            // Observing costs time, so it ends after the first execution in which there was something to check.
+            // ObservedCluster is slow, so use it only until the invariant has had something to check.
             shown[i] = judged[i] ? world : new ObservedCluster(world);
         }
     }
@@ -57,7 +57,7 @@ final class Monitors {
         }
     }
 
-    /** Returns true if a monitor awaits something that must happen by the end of a fair end. */
+    /** Returns true if any monitor still waits for a liveness property. */
     boolean await() {
         boolean awaiting = false;
         for (int i = 0; i < monitors.length && !awaiting; i++) {
@@ -90,7 +90,7 @@ final class Monitors {
         }
     }
 
-    /** Returns the conditions that occurred in no execution, by the id of the invariant that needs them. */
+    /** Returns the unmet precondition of each invariant that was never checked, by id. */
     SortedMap<String, String> unjudged() {
         SortedMap<String, String> needs = new TreeMap<>();
         for (int i = 0; i < judged.length; i++) {

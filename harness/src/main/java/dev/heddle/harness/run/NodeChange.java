@@ -23,7 +23,7 @@ public record NodeChange(String node, NodeState before, NodeState after) {
         }
     }
 
-    /** Returns the fields that changed since the node showed them last, even if it was down in between. */
+    /** Returns the fields that changed since they were last read, even if the node was down in between. */
     public List<FieldChange> fields() {
         return between(before == null ? Map.of() : before.fields(), after.fields());
     }

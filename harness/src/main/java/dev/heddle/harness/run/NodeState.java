@@ -8,8 +8,8 @@ import java.util.Map;
  * The state of a node between two steps.
  *
  * @param up true if the node is running
- * @param shown true if the node shows its fields now; a node that is down does not
- * @param fields the fields that the node showed last, in its own order
+ * @param shown true if the node has a view now; false while it is down
+ * @param fields the fields of the node's latest view, in order
  * @param disk the contents of the node's disk
  */
 public record NodeState(boolean up, boolean shown, Map<String, String> fields, DiskUse disk) {
@@ -27,7 +27,7 @@ public record NodeState(boolean up, boolean shown, Map<String, String> fields, D
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
     }
 
-    /** Returns the fields that the node shows now: none while it is down. */
+    /** Returns the current fields; empty while the node is down. */
     public Map<String, String> visibleFields() {
         return shown ? fields : Map.of();
     }

@@ -18,7 +18,7 @@ public record NumberedExecution(long seed, long number) {
         return Rng.ofExecution(seed, number);
     }
 
-    /** Returns the strategy with the time of its choices and, for some executions, with a fair end. */
+    /** Wraps a strategy to add a fair end to some executions and, in simulated time, a time to each choice. */
     public Strategy complete(Strategy strategy, Coordinator coordinator, long maxDeliveries) {
         Target target = coordinator.target();
         Strategy settling = WithFairEnd.sometimes(strategy, Rng.ofExecution(~seed, number), maxDeliveries,

@@ -8,7 +8,7 @@ import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
 import java.util.List;
 
-/** A cluster that records whether its reader was shown anything: a state, a client's command or a failure check. */
+/** A wrapper that records whether a monitor got any data to check. */
 final class ObservedCluster implements Cluster {
     private final Cluster cluster;
     private boolean looked;
@@ -18,7 +18,7 @@ final class ObservedCluster implements Cluster {
         this.cluster = cluster;
     }
 
-    /** Returns true if the reader asked for states or commands, and there never were any. */
+    /** Returns true if the monitor asked for states or commands and never got any. */
     boolean blank() {
         return looked && !shown;
     }
@@ -46,7 +46,7 @@ final class ObservedCluster implements Cluster {
         return record(events, !events.isEmpty());
     }
 
-    /** Records a check even if the result is that there was no failure. */
+    /** The absence of a failure also counts as data. */
     @Override
     public Failure failure() {
         return record(cluster.failure(), true);

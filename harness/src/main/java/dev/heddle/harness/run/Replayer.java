@@ -19,7 +19,6 @@ public final class Replayer implements AutoCloseable {
      *     replay
      */
     public record Result(Outcome outcome, List<Integer> skippedEvents) {
-        /** Returns the number of skipped events. */
         public int skipped() {
             return skippedEvents.size();
         }
@@ -64,7 +63,7 @@ public final class Replayer implements AutoCloseable {
         this(target, invariants, RunOptions.on(header.network()).withTiming(header.timing()));
     }
 
-    /** @param options the network, timing and freshness; the limit of deliveries is ignored */
+    /** @param options the run options; {@code maxDeliveries} is ignored */
     public Replayer(Target target, List<Invariant> invariants, RunOptions options) {
         this.target = target;
         coordinator = new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE));

@@ -33,7 +33,7 @@ public record RunOptions(
                 : maxDeliveries * STEPS_PER_DELIVERY;
     }
 
-    /** Returns the options with which the schedule of a header is replayed. */
+    /** Returns the options for replaying a schedule with this header. */
     public static RunOptions of(Header header) {
         return on(header.network()).withTiming(header.timing()).withCheckEvery(header.checks().every());
     }
@@ -43,22 +43,18 @@ public record RunOptions(
         return new RunOptions(network, Timing.ASYNCHRONOUS, DEFAULT_MAX_DELIVERIES, 1, false);
     }
 
-    /** Returns the same options with another timing. */
     public RunOptions withTiming(Timing other) {
         return new RunOptions(network, other, maxDeliveries, checkEvery, freshSystems);
     }
 
-    /** Returns the same options with another limit. */
     public RunOptions withMaxDeliveries(long limit) {
         return new RunOptions(network, timing, limit, checkEvery, freshSystems);
     }
 
-    /** Returns the same options with another number of steps between checks. */
     public RunOptions withCheckEvery(int steps) {
         return new RunOptions(network, timing, maxDeliveries, steps, freshSystems);
     }
 
-    /** Returns the same options, with or without a new system for each execution. */
     public RunOptions withFreshSystems(boolean fresh) {
         return new RunOptions(network, timing, maxDeliveries, checkEvery, fresh);
     }

@@ -34,7 +34,7 @@ public record StepRecord(
     /** An answer to a client, which arrives at once. */
     public record Answer(String from, String client, String text) {}
 
-    /** An exception that left an actor's handler. */
+    /** An exception thrown by an actor's handler. */
     public record Uncaught(String actor, String exception) {}
 
     public StepRecord {
@@ -46,7 +46,7 @@ public record StepRecord(
         return nanos == Event.UNTIMED ? event : new At(nanos, event);
     }
 
-    /** Returns true in simulated time if the step follows by rule, changes no state and answers nobody. */
+    /** Returns true for an automatic step in simulated time with no state change, answer or exception. */
     boolean isQuiet() {
         return nanos != Event.UNTIMED && !chosen && output.answers().isEmpty() && output.uncaught() == null
                 && (node == null || node.before() != null && node.fields().isEmpty());
@@ -57,12 +57,12 @@ public record StepRecord(
         return node == null ? null : node.node();
     }
 
-    /** Returns true if both steps did the same; their log lines may differ. */
+    /** Returns true if both steps are equal, ignoring log lines. */
     public boolean sameAs(StepRecord other) {
         return withoutLog().equals(other.withoutLog());
     }
 
-    /** Returns the same step without the application's log, which may contain anything. */
+    /** Returns a copy without the application's log, which may differ between runs. */
     public StepRecord withoutLog() {
         Output silent = new Output(output.sent, output.answers, List.of(), output.uncaught);
         return new StepRecord(event, nanos, chosen, node, silent, cuts);

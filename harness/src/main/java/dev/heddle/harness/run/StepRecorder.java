@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns the steps of one execution into records; text is made at the step itself. */
+/** Turns the steps of one execution into records. Renders values immediately, before they can change. */
 final class StepRecorder {
     private final Map<String, NodeState> states = new HashMap<>();
     private int chosenBefore;
@@ -32,7 +32,7 @@ final class StepRecorder {
         History history = world.history();
         int chosen = history.performed().size();
         Event event = At.plain(action.toEvent());
-        // In simulated time, a fault during a delivery that did not happen leaves a delivery that follows by rule.
+        // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.
         boolean byRule = chosen == chosenBefore || world.simulated() && event instanceof Handover;
         chosenBefore = chosen;
         NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);

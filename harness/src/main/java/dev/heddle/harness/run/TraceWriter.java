@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Writes an execution as text: the line of each event, and below it, indented, everything that the step did. Steps
- * that follow by rule are indented as a whole.
+ * Writes an execution as text: one line per event, with the effects indented below. Steps that no strategy chose are
+ * indented further.
  *
  * <p>As a listener it writes while the execution runs, without the application's log, so that audits compare what the
  * engine controls.
@@ -25,7 +25,7 @@ public final class TraceWriter implements StepListener {
     private final Consumer<String> lines;
     private final StepRecorder recorder = new StepRecorder();
 
-    /** @param lines receives each line, without its end */
+    /** @param lines receives each line, without a line break */
     public TraceWriter(Consumer<String> lines) {
         this.lines = lines;
     }
@@ -35,7 +35,6 @@ public final class TraceWriter implements StepListener {
         write(recorder.record(action, world));
     }
 
-    /** Writes one step. */
     public void write(StepRecord step) {
         String indent = step.chosen() ? "" : INDENT;
         lines.accept(indent + step.scheduled().line());

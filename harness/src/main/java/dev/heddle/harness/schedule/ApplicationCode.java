@@ -11,7 +11,7 @@ public final class ApplicationCode {
 
     private ApplicationCode() {}
 
-    /** Returns true for a class of the application, by its name with dots. */
+    /** Returns true if the fully qualified name belongs to an application class. */
     public static boolean contains(String className) {
         return !isLibrary(className) && HEDDLE.stream().noneMatch(className::startsWith);
     }

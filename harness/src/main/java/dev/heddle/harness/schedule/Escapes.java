@@ -7,7 +7,6 @@ package dev.heddle.harness.schedule;
 public final class Escapes {
     private Escapes() {}
 
-    /** Returns the escaped text. */
     public static String escape(String text) {
         int first = firstToEscape(text);
         if (first < 0) {

@@ -10,14 +10,14 @@ import java.util.function.UnaryOperator;
  * <p>{@link Vocabulary} lists the kinds of event that can be read.
  */
 public interface Event {
-    /** The time of an event that follows the one before it, whenever that is. */
+    /** The value of {@link #atNanos} for an event without a time. */
     long UNTIMED = -1;
 
     /** Returns the event's line in a schedule, without a line break. */
     String line();
 
     /**
-     * Returns a description for people: a sentence without a full stop.
+     * Returns a readable sentence, without a full stop.
      *
      * @param shown shortens the text of a message, timer, task or command
      */
@@ -59,7 +59,7 @@ public interface Event {
         return nodes().contains(node);
     }
 
-    /** Returns the part of this event that remains in a cluster without a node, or null if nothing does. */
+    /** Returns this event with the node removed, or null if the event cannot do without the node. */
     default Event withoutNode(String node) {
         return concerns(node) ? null : this;
     }
@@ -92,7 +92,7 @@ public interface Event {
             return from + " -> " + to + " " + Escapes.escape(text) + " #" + occurrence;
         }
 
-        /** Returns a description for people. */
+        /** Returns a readable description. */
         public String words(UnaryOperator<String> shown) {
             return shown.apply(text) + " from " + from + " to " + to;
         }

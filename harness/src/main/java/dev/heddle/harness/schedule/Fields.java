@@ -108,7 +108,7 @@ final class Fields {
                 && !declared.isArray() && !ObjectType.isLibrary(declared) && areConstant(declared, known);
     }
 
-    /** Returns true for an array behind the methods of a value class, which may share the unused part with others. */
+    /** Returns true for the backing array of a class with {@code equals}. Instances may share its spare capacity. */
     private static boolean isEncapsulated(Field field) {
         Class<?> type = field.getDeclaringClass();
         return field.getType().isArray() && !type.isRecord()

@@ -52,37 +52,30 @@ public record Header(
         return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, shape);
     }
 
-    /** Returns the same header with other bugs. */
     public Header withBugs(List<String> ids) {
         return new Header(target, nodes, network, seed, ids, targetOptions, timing, checks, violation);
     }
 
-    /** Returns the same header with another number of nodes. */
     public Header withNodes(int count) {
         return new Header(target, count, network, seed, bugs, targetOptions, timing, checks, violation);
     }
 
-    /** Returns the same header with other target options. */
     public Header withTargetOptions(SortedMap<String, String> options) {
         return new Header(target, nodes, network, seed, bugs, options, timing, checks, violation);
     }
 
-    /** Returns the same header with another timing. */
     public Header withTiming(Timing other) {
         return new Header(target, nodes, network, seed, bugs, targetOptions, other, checks, violation);
     }
 
-    /** Returns the same header with another network. */
     public Header withNetwork(NetworkKind kind) {
         return new Header(target, nodes, kind, seed, bugs, targetOptions, timing, checks, violation);
     }
 
-    /** Returns the same header with another seed. */
     public Header withSeed(long other) {
         return new Header(target, nodes, network, other, bugs, targetOptions, timing, checks, violation);
     }
 
-    /** Returns the same header with other checks. */
     public Header withChecks(Checks other) {
         return new Header(target, nodes, network, seed, bugs, targetOptions, timing, other, violation);
     }

@@ -116,7 +116,7 @@ final class HeaderFormat {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Throws the exception below, as for a number out of range.
+            // Reported below, like a number out of range.
         }
         throw bad(key, "a whole number from " + low + " to " + high);
     }

@@ -10,21 +10,21 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Text of objects that is the same in every JVM.
+ * Renders objects as text that is the same in every JVM.
  *
  * <p>An object's own {@code toString} is used unless it shows an identity hash. Otherwise, and for collections, records
  * and case classes, the text is made of the object's contents: {@code Store{amount=2}}. Sets and maps without a defined
- * order are sorted by the texts of their elements. An ellipsis stands for what is nested too deeply, for the rest of an
- * object with very many parts, and for an object within itself.
+ * order are sorted by the texts of their elements. An ellipsis replaces cycles and parts beyond the depth or size
+ * limit.
  *
- * <p>An object that may change can be {@linkplain #capture captured}, so that its current text can be told later.
+ * <p>{@link #capture} takes a snapshot of a mutable object for rendering later.
  */
 public final class ObjectText {
     private static final int MAX_DEPTH = 10;
     private static final int MAX_OBJECTS = 1_000;
     private static final String ELLIPSIS = "…";
 
-    /** The current text of an object with a {@code toString} of its own. */
+    /** A snapshot of an object that overrides {@code toString}. */
     private record OwnText(String text) {
         @Override
         public String toString() {
@@ -38,7 +38,7 @@ public final class ObjectText {
 
     private ObjectText() {}
 
-    /** Returns the text of an object, or of the state in which it was captured. */
+    /** Returns the text of an object or of a {@linkplain #capture snapshot}. */
     public static String of(Object object) {
         String own = object instanceof Parts ? null : ObjectType.of(object).ownText(object);
         if (own != null) {
@@ -50,8 +50,8 @@ public final class ObjectText {
     }
 
     /**
-     * Reports the name and value of each field of an application's object, those of its superclasses first. Fields with
-     * parts of a library, such as a logger or an actor's context, are left out.
+     * Reports the name and value of each field of an application's object, those of its superclasses first. Fields that
+     * hold library objects, such as a logger or an actor's context, are left out.
      *
      * @param changing true to leave out fields that never change, such as a name that the constructor sets
      */
@@ -66,15 +66,12 @@ public final class ObjectText {
         });
     }
 
-    /**
-     * Returns the current state of an object, for {@link #of} and {@link #differ}. That is the object itself if nothing
-     * in it can change.
-     */
+    /** Returns a snapshot for {@link #of} and {@link #differ}, or the object itself if it is immutable. */
     public static Object capture(Object object) {
         return ObjectType.of(object).isConstant() ? object : new ObjectText().captured(object);
     }
 
-    /** Returns true if the texts of two captured states of an object differ. */
+    /** Returns true if the texts of two snapshots differ. */
     public static boolean differ(Object before, Object after) {
         return !same(before, after) && !of(before).equals(of(after));
     }
@@ -113,7 +110,7 @@ public final class ObjectText {
         out.append(form.open()).append(String.join(form.separator(), texts)).append(form.close());
     }
 
-    /** Returns the state of an object that may change, or else the object itself. */
+    /** Returns a snapshot, or the object itself if it is immutable. */
     private Object captured(Object object) {
         if (object instanceof Parts pair) {
             return capture(pair) ? pair : new Parts(pair.form(), pair.values());
@@ -138,7 +135,7 @@ public final class ObjectText {
         return own == null ? parts : new OwnText(own);
     }
 
-    /** Replaces parts that may change by their states; returns true if there are none. */
+    /** Replaces mutable parts by snapshots. Returns true if all parts are immutable. */
     private boolean capture(Parts parts) {
         boolean constant = true;
         for (int i = 0; i < parts.values().length; i++) {

@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** The properties of a class that {@link ObjectText} needs: the parts of its objects, and if they can change. */
+/** The facts that {@link ObjectText} needs about a class: how to read its contents, and whether it is mutable. */
 final class ObjectType {
     private static final Form LIST = new Form("[", ", ", "]");
     private static final Form MAP = new Form("{", ", ", "}");
@@ -40,9 +40,7 @@ final class ObjectType {
     private final boolean constant;
     private final boolean fixed;
     private final boolean data;
-    /**
-     * True if objects have their own {@code toString}; null for records until it is known if the compiler generated it.
-     */
+    /** True if {@code toString} is handwritten. For records and case classes, null until first use. */
     private Boolean ownText;
 
     private ObjectType(Class<?> type) {
@@ -60,17 +58,17 @@ final class ObjectType {
         return TYPES.get(object == null ? Void.class : object.getClass());
     }
 
-    /** Returns true for values and objects of the application, false for parts of a library such as loggers. */
+    /** Returns true for values and application objects, false for library objects such as loggers. */
     boolean isData() {
         return data;
     }
 
-    /** Returns true if nothing in an object of this class can change. */
+    /** Returns true if the class is deeply immutable. */
     boolean isConstant() {
         return constant;
     }
 
-    /** Returns true if an object always has the same parts, which may change themselves. */
+    /** Returns true if the class is at least shallowly immutable. */
     boolean isFixed() {
         return fixed;
     }
@@ -79,7 +77,7 @@ final class ObjectType {
         return contents == null ? null : contents.apply(object);
     }
 
-    /** Returns the text of the class's own {@code toString}, or null if there is none that is the same in every JVM. */
+    /** Returns the result of {@code toString}, or null if the text must be built from the object's parts. */
     String ownText(Object object) {
         if (contents == null) {
             return object instanceof Future<?> || object instanceof CompletionStage<?> ? "Future" : text(object);
@@ -110,7 +108,7 @@ final class ObjectType {
         }
     }
 
-    /** Returns true for a library's class and for one that inherits from it, such as an enum, a lambda or an actor. */
+    /** Returns true for library classes and their subclasses, such as enums and actors, and for lambdas. */
     static boolean isLibrary(Class<?> type) {
         boolean library = type.isHidden() || type.isSynthetic();
         for (Class<?> c = type; c != null && c != Object.class && c != Record.class; c = c.getSuperclass()) {
@@ -123,14 +121,14 @@ final class ObjectType {
         return ApplicationCode.isLibrary(type.getName()) || type.getName().startsWith("dev.heddle.harness.disk.");
     }
 
-    /** Returns true for the JDK's classes whose objects hold a value that can be set. */
+    /** Returns true for the JDK's mutable value classes, such as {@code Date} and {@code AtomicLong}. */
     private static boolean isMutableValue(Class<?> type) {
         return type.getName().startsWith("java.") && (Cloneable.class.isAssignableFrom(type)
                 || Appendable.class.isAssignableFrom(type)
                 || type.getName().startsWith("java.util.concurrent.atomic."));
     }
 
-    /** Returns true if values of a declared type can neither change nor be of a class that can. */
+    /** Returns true if every value of this declared type is treated as immutable. */
     static boolean isConstantValue(Class<?> declared) {
         return declared.isPrimitive() || declared != Object.class && !declared.isInterface() && !declared.isArray()
                 && isLibrary(declared) && elements(declared) == null && !isMutableValue(declared);

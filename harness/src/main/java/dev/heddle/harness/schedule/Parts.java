@@ -5,12 +5,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
-/** The contents of an object, and the way in which they are written. */
+/** The fields or elements of an object, with their format. */
 record Parts(Form form, Object[] values) {
     private static final int MAX_ELEMENTS = 100;
 
     /**
-     * The way in which parts are written.
+     * The format of the parts.
      *
      * @param labels the text before each part; none for the elements of a collection
      * @param sorted true if the parts have no defined order
@@ -30,7 +30,7 @@ record Parts(Form form, Object[] values) {
         }
     }
 
-    /** Returns the first elements of a collection, and the number of the others. */
+    /** Returns the first elements of a collection, followed by a count of the omitted elements. */
     static Parts of(Form form, int size, Iterator<?> elements, Function<Object, Object> shown) {
         Object[] values = new Object[Math.min(size, MAX_ELEMENTS + 1)];
         for (int i = 0; i < values.length; i++) {
@@ -39,14 +39,14 @@ record Parts(Form form, Object[] values) {
         return new Parts(form, values);
     }
 
-    /** Returns true if a part was empty when it was captured, and may have been computed since. */
+    /** Returns true if the part may be a lazily computed field that was still unset in the snapshot. */
     boolean isEmptyCache(int part) {
         Object value = values[part];
         return form.caches().get(part) && (value == null || value.equals(false) || value.equals('\0')
                 || value instanceof Number number && number.doubleValue() == 0);
     }
 
-    /** Returns the text of a generated {@code toString}, as of a record or a case class. */
+    /** Returns the text that the generated {@code toString} of a record or case class would return. */
     String generatedText() {
         StringBuilder out = new StringBuilder(form.open());
         for (int i = 0; i < values.length; i++) {

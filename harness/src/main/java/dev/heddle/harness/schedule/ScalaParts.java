@@ -106,7 +106,7 @@ final class ScalaParts {
         }
     }
 
-    /** Returns the interface of a name that a class implements, or null. */
+    /** Returns the supertype with this name, or null. */
     private static Class<?> implementing(Class<?> type, String name) {
         if (type == null || type.getName().equals(name)) {
             return type;

@@ -50,7 +50,6 @@ public record Timing(Model model, Latency latency) {
                 Model.values()[index], space < 0 ? Latency.DATACENTER : Latency.parse(text.substring(space + 1)));
     }
 
-    /** Returns true in simulated time. */
     public boolean simulated() {
         return model == Model.SIMULATED;
     }

@@ -14,7 +14,6 @@ public record Verb(Form form, BiFunction<Form, String, Event> reader) {
         this(new Form(example), reader);
     }
 
-    /** Returns the word. */
     public String word() {
         return form.example().split(" ")[0];
     }

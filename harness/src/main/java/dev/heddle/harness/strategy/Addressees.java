@@ -16,7 +16,7 @@ final class Addressees {
         return all.size();
     }
 
-    /** Returns the i-th node. Counting continues with the first node after the last. */
+    /** Returns the i-th node, wrapping around after the last. */
     Node inTurn(int i) {
         return all.get(i % all.size());
     }

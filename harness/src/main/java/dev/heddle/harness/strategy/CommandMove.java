@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Issues clients' commands, to any node or to the one that last served the client. The chance of the latter is drawn
- * for each execution.
+ * Issues client commands. A command goes to a random node or, with a probability drawn for each execution, to the node
+ * that last served the client.
  */
 final class CommandMove extends Move {
     static final String NAME = "command";
@@ -65,7 +65,7 @@ final class CommandMove extends Move {
         return receiver == null ? null : new Command(client, receiver.name(), text);
     }
 
-    /** Returns the chosen node, or another one if the command is not for it; null if there is none. */
+    /** Returns the chosen node if it accepts the command, otherwise a random node that does, or null. */
     private Node receiver(String text, Node chosen, World world, Rng rng) {
         if (workload.sends(text, chosen.name())) {
             return chosen;

@@ -11,15 +11,15 @@ import dev.heddle.harness.world.World;
 import java.util.function.BooleanSupplier;
 
 /**
- * Follows another strategy until that strategy chooses {@code settle}, and then the fixed rule of the fair end.
+ * Delegates to another strategy until that strategy chooses {@code settle}, and then runs the fair end.
  *
  * <p>In a fair end every node is up, and messages are delivered in the order in which they were sent. The timer that is
- * due first fires only if no message is pending, as if messages took no time. If nothing is pending, the prober sends
- * its command to the nodes that clients address, in turn. The fair end is over as soon as nothing is pending or
+ * due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
+ * {@linkplain Workload#probe probe} is sent to each node in turn. The fair end is over as soon as nothing is pending or
  * awaited, or when its time is used up.
  */
 public final class FairEndStrategy implements Strategy {
-    /** The maximum number of deliveries of a fair end. One that needs more is undecided. */
+    /** The maximum number of deliveries in a fair end. If it is reached, liveness is not checked. */
     static final int MAX_DELIVERIES = 20_000;
 
     private final Strategy before;
@@ -49,7 +49,7 @@ public final class FairEndStrategy implements Strategy {
         before.ended(outcome);
     }
 
-    /** Returns true once the fair end is over, so that whatever has not happened yet never will. */
+    /** Returns true if the fair end ran to completion, so that liveness properties can be checked. */
     public boolean fair() {
         return fair;
     }

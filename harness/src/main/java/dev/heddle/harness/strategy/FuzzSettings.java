@@ -33,7 +33,6 @@ public record FuzzSettings(
         });
     }
 
-    /** Returns the same settings with another workload. */
     public FuzzSettings withWorkload(Workload other) {
         return new FuzzSettings(other, clients, commands, faults, weights);
     }

@@ -10,23 +10,24 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 
 /**
- * Gives the commands and faults of another strategy their times. Everything else happens when it is due.
+ * Assigns times to interventions, the commands and faults that another strategy chooses. Everything else happens when
+ * it is due.
  *
- * <p>From one intervention to the next, either some time passes or some events happen. Both are drawn over orders of
- * magnitude. Time alone would rarely hit the microseconds between two messages within a node. Some interventions happen
- * shortly before the next event, such as a request that arrives when a timeout fires.
+ * <p>The gap between two interventions is a duration or a number of events, drawn log-uniformly. Time alone would
+ * rarely hit the microseconds between two messages within a node. Some interventions happen shortly before the next
+ * event, such as a request that arrives when a timeout fires.
  */
 public final class InSimulatedTime implements Strategy {
     private static final double SHORTEST_NANOS = 1e4;
     /** The range of the longest time between two interventions. */
     private static final LogUniform LONGEST_NANOS = new LogUniform(1e6, 1e10);
-    /** The share of executions in which interventions depend on events only. */
+    /** The share of executions in which all gaps are measured in events. */
     private static final double BY_EVENTS_ONLY = 0.8;
     /** The range of the largest number of events between two interventions. */
     private static final LogUniform MOST_EVENTS = new LogUniform(1, 5);
-    /** The longest time between two interventions, in reactions of the target. */
+    /** The longest gap, as a multiple of the target's reaction time. */
     private static final double MAX_REACTIONS = 4;
-    /** The share of interventions that happen shortly before the next event, and what shortly means. */
+    /** The share of interventions that happen shortly before the next event. */
     private static final double BEFORE_EVENT = 0.2;
     private static final LogUniform NANOS_BEFORE_EVENT = new LogUniform(SHORTEST_NANOS, 1e7);
 
@@ -36,7 +37,7 @@ public final class InSimulatedTime implements Strategy {
     private final LogUniform pauses;
     /** The numbers of events between two interventions in this execution. */
     private final LogUniform distances;
-    /** The share of interventions that depend on events, not on time. */
+    /** The share of gaps that are measured in events instead of time. */
     private final double byEvents;
     /** The time before which no intervention happens. */
     private long earliestNanos = World.EPOCH_NANOS;

@@ -42,7 +42,7 @@ final class Moves {
             return timer.mayFire() ? timer : null;
         }
     };
-    /** The message of a timer that has expired is handled. */
+    /** Delivers the message of an expired timer. */
     static final Move EXPIRED = new Move("expired", 1, 1) {
         @Override
         public int count(World world) {
@@ -66,7 +66,7 @@ final class Moves {
             return world.tasks().get(i);
         }
     };
-    /** In simulated time, no command and no fault happens for a while. */
+    /** In simulated time, runs the next due event instead of a command or fault. */
     static final Move NEXT = new Move("next", 0.01, 1) {
         @Override
         public int count(World world) {
@@ -79,7 +79,7 @@ final class Moves {
         }
     };
 
-    /** The moves that choose what happens next. In simulated time, everything happens when it is due. */
+    /** The moves that decide the order of deliveries. Unused in simulated time. */
     static final List<Move> ORDER = List.of(DELIVER, TIMER, EXPIRED, TASK);
 
     private Moves() {}

@@ -13,11 +13,10 @@ public sealed interface Outcome {
     /**
      * An invariant was violated.
      *
-     * @param owed true if something did not happen by the end of the fair end, so that no single step violated the
-     *     invariant
+     * @param owed true for a liveness violation, which is detected after the fair end and not at a step
      */
     record Violated(Violation violation, boolean owed) implements Outcome {
-        /** Creates a violation by the last step. */
+        /** Creates the outcome for a violation in the last step. */
         public Violated(Violation violation) {
             this(violation, false);
         }
@@ -40,7 +39,7 @@ public sealed interface Outcome {
         LIMIT
     }
 
-    /** Returns true if both ended alike: with violations of the same shape, or both without one. */
+    /** Returns true if both outcomes have the same type and, for violations, the same shape. */
     default boolean sameAs(Outcome other) {
         if (this instanceof Violated mine && other instanceof Violated theirs) {
             return mine.violation().sameShape(theirs.violation());

@@ -95,7 +95,7 @@ final class RandomStrategy implements Strategy {
         }
     }
 
-    /** Excludes moves that could follow each other forever, until something else is possible. */
+    /** Disables the {@linkplain Move#idle idle} moves for this step. */
     private void calm() {
         for (int i = 0; i < moves.length; i++) {
             if (moves[i].idle()) {

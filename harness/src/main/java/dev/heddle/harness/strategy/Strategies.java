@@ -17,7 +17,7 @@ public final class Strategies {
         return ALL;
     }
 
-    /** Returns true if a move chooses what happens next, which follows by rule in simulated time. */
+    /** Returns true if the move decides the order of deliveries, and so has no effect in simulated time. */
     public static boolean isOrder(String move) {
         return Moves.ORDER.stream().anyMatch(known -> known.name().equals(move));
     }

@@ -22,7 +22,7 @@ public final class TimedReplay implements Strategy {
     private final List<Integer> skipped = new ArrayList<>();
     private Divergence divergence;
 
-    /** @param exact the number of events that must be possible; later ones are skipped if they are not */
+    /** @param exact the number of leading events to replay strictly; later events are skipped if impossible */
     public TimedReplay(List<Event> events, int exact) {
         this.events = events;
         this.exact = exact;

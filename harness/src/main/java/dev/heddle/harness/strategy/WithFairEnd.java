@@ -5,7 +5,7 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.World;
 
-/** Follows another strategy and settles after a number of deliveries, or when that strategy ends. */
+/** Delegates to another strategy, and begins the fair end after a number of deliveries or when that strategy ends. */
 public final class WithFairEnd implements Strategy {
     private final Strategy before;
     private final long deliveries;
@@ -18,9 +18,9 @@ public final class WithFairEnd implements Strategy {
     }
 
     /**
-     * Returns the strategy itself or, in a share of executions, one that settles at some point.
+     * Adds a fair end to the strategy with probability {@code share}.
      *
-     * @param rng a generator of its own, so that the other choices do not depend on it
+     * @param rng a separate generator, so that the strategy's choices are unaffected
      * @param settleMillis the length of the fair end; 0 for none
      */
     public static Strategy sometimes(

@@ -17,7 +17,7 @@ public final class ApplicationLog {
     private boolean recording;
 
     /**
-     * Adds an engine that runs the application's code on the calling thread. Several engines can take turns there.
+     * Registers an engine on the calling thread. Several engines can share a thread.
      *
      * @param engine returns the log while the application's code runs, otherwise null
      */
@@ -25,7 +25,7 @@ public final class ApplicationLog {
         ENGINES.get().add(engine);
     }
 
-    /** Returns the log of the application's code that the calling thread runs, or null. */
+    /** Returns the log of the calling thread, or null if the thread is not running application code. */
     public static ApplicationLog current() {
         for (Supplier<ApplicationLog> engine : ENGINES.get()) {
             ApplicationLog log = engine.get();

@@ -34,7 +34,7 @@ public record At(long nanos, Event event) implements ReplayableEvent, Event.Exte
         return event instanceof At at ? at.event : event;
     }
 
-    /** Returns another event at the same time. */
+    /** Returns the given event with this event's time. */
     public At with(Event other) {
         return new At(nanos, other);
     }

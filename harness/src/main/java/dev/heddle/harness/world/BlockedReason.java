@@ -3,7 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.schedule.Event.Envelope;
 import java.util.List;
 
-/** Explains why an event is not possible, as a clause for people. */
+/** Explains why an event is not possible, for error messages. */
 public final class BlockedReason {
     private BlockedReason() {}
 

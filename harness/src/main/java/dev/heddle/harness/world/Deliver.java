@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 
 /** Delivery of a message to its receiver. */
 public record Deliver(Envelope message) implements Handover {
-    /** Parses the event. */
     public static final Verb VERB =
             new Verb("deliver n1 -> n2 MESSAGE #1", (form, rest) -> new Deliver(form.envelope(rest)));
 

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * The threads of one execution, of which exactly one runs at any time.
  *
  * <p>An execution needs a single thread as long as no handler sleeps. A handler that sleeps keeps its thread, and the
- * execution goes on in another one. When the handler wakes up, it takes the execution over.
+ * execution continues on another thread. When the handler wakes up, its thread takes over again.
  */
 public final class ExecutionThreads {
     private final List<WakeUp> sleepers = new ArrayList<>();
@@ -49,19 +49,19 @@ public final class ExecutionThreads {
     }
 
     /**
-     * Returns the thread that does the work of another one: the same thread, unless a handler sleeps on it and its
-     * execution goes on elsewhere. Any thread may ask.
+     * Returns the thread that now runs the execution begun on {@code thread}. The two differ only after a handler has
+     * slept. Thread-safe.
      */
     public static Thread runningFor(Thread thread) {
         return LockSupport.getBlocker(thread) instanceof ExecutionThreads own ? own.running : thread;
     }
 
-    /** Returns true if a handler may sleep: an execution is running. */
+    /** Returns true during an execution; handlers can sleep only then. */
     boolean available() {
         return !over;
     }
 
-    /** Keeps the handler that calls this method, and its thread, until the timer fires. */
+    /** Blocks the calling handler until the timer fires. */
     void sleep(WakeUp until) {
         sleepers.add(until);
         switchTo(idle.isEmpty() ? start() : idle.pop());
@@ -78,7 +78,7 @@ public final class ExecutionThreads {
         return sleepers.stream().filter(sleeper -> !sleeper.waiting).mapToLong(Timer::deadlineNanos).max().orElse(-1);
     }
 
-    /** Lets a handler go on after the current step. */
+    /** Resumes a sleeping handler after the current step. */
     void wake(WakeUp sleeper) {
         sleepers.remove(sleeper);
         next = sleeper.thread;
@@ -105,7 +105,7 @@ public final class ExecutionThreads {
                 thrown = e;
                 more = false;
             }
-            // Any thread that returns here continues with the latest step.
+            // After a handover, other threads have taken steps, so the value of 'more' is stale.
             more = (handedOver() || more) && !over;
         }
         if (!over) {

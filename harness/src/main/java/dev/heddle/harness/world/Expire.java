@@ -12,7 +12,6 @@ import java.util.function.UnaryOperator;
  * message waits in the mailbox until a {@link Fire} of the same timer.
  */
 public record Expire(String owner, String timer, int occurrence) implements ReplayableEvent {
-    /** The verb of these events. */
     public static final Verb VERB = new Verb("expire n1 TIMER #1", (form, rest) -> {
         Owned owned = form.owned(rest, " #");
         return new Expire(owned.owner(), owned.name(), owned.occurrence());

@@ -2,7 +2,7 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.schedule.Event;
 
-/** An event that is its own action, because it refers to nothing but names. */
+/** An event that is also an {@link Action}, because it refers to no pending message, timer or task. */
 public interface ExternalAction extends ReplayableEvent, Action, Event.External {
     /** Returns true if the action is possible now. */
     boolean possible(World world);

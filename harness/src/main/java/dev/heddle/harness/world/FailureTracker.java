@@ -46,7 +46,7 @@ final class FailureTracker {
         return calm;
     }
 
-    /** Returns the first exception that left a handler in this step, or null. */
+    /** Returns the first uncaught exception of this step, or null. */
     Failure failure() {
         return failure;
     }

@@ -2,7 +2,7 @@ package dev.heddle.harness.world;
 
 import java.util.List;
 
-/** The fair end of an execution, in which a fixed rule determines every step. */
+/** The last phase of an execution, in which faults stop and a fixed, fair rule chooses every step. */
 public final class FairEnd {
     private final List<Node> nodes;
     private final PendingEvents pendingEvents;
@@ -18,9 +18,7 @@ public final class FairEnd {
         overNanos = 0;
     }
 
-    /**
-     * Begins the fair end. Ends all faults, including disk errors that have not happened yet, but not severed links.
-     */
+    /** Begins the fair end. Clears all faults, including pending disk errors, except severed links. */
     public void begin(long untilNanos) {
         pendingEvents.network().healAll();
         for (Node node : nodes) {
@@ -44,8 +42,8 @@ public final class FairEnd {
     }
 
     /**
-     * Returns the oldest message or task that can be delivered now. Without any, returns the timer that expired first,
-     * or null. In simulated time, returns what is due first unless that is an armed timer.
+     * Returns the oldest deliverable message or task, else the first expired timer, else null. In simulated time,
+     * returns the next due event, or null if that event is an armed timer.
      */
     public Action oldest() {
         if (pendingEvents.time() != null) {

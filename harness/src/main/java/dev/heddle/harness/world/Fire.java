@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 
 /** Firing of an actor's timer. */
 public record Fire(String owner, String timer, int occurrence) implements Handover {
-    /** Parses the event. */
     public static final Verb VERB = new Verb("fire n1 TIMER #1", (form, rest) -> {
         Owned owned = form.owned(rest, " #");
         return new Fire(owned.owner(), owned.name(), owned.occurrence());
@@ -33,7 +32,7 @@ public record Fire(String owner, String timer, int occurrence) implements Handov
     @Override
     public Pending find(World world, Match match) {
         Timer found = match.pick(world.timersOf(owner), timer, occurrence);
-        // Schedules of older versions may fire a timer before what its actor sent to itself earlier.
+        // Older schedules may fire a timer ahead of earlier messages that the actor sent to itself.
         boolean possible = found != null
                 && (found.mayFire() || match == Match.EXACT && found.owner().barrier == null);
         return possible ? found : null;

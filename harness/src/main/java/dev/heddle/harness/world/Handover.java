@@ -7,7 +7,7 @@ public sealed interface Handover extends ReplayableEvent, Event.Delivery permits
     @Override
     Pending find(World world, Match match);
 
-    /** Returns the number of the message, timer or task among those with the same names and text, from 1. */
+    /** Returns the 1-based position among the deliveries with the same actors and text. */
     int occurrence();
 
     @Override

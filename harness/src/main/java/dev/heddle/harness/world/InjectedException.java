@@ -11,7 +11,7 @@ public final class InjectedException extends RuntimeException {
         super("injected by Heddle as the handler was entered");
     }
 
-    /** Returns true if this exception or a {@link DiskException} is among the causes. */
+    /** Returns true if the chain of causes contains an {@code InjectedException} or a {@link DiskException}. */
     static boolean causes(Throwable thrown) {
         return CauseChain.anyMatch(
                 thrown, cause -> cause instanceof InjectedException || cause instanceof DiskException);

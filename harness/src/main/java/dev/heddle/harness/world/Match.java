@@ -8,7 +8,7 @@ import java.util.List;
 public enum Match {
     /** The occurrence must be equal. */
     EXACT,
-    /** If no occurrence is equal, the earliest message, timer or task with the same names and text matches. */
+    /** Prefers the same occurrence, and falls back to the earliest with the same actors and text. */
     EARLIEST;
 
     /** Returns the action for an event, or null if it is not possible now. */

@@ -3,7 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
 
-/** A message from one endpoint to another. Subclasses of the adapter hold its contents. */
+/** A message from one endpoint to another. The adapter's subclasses hold the contents. */
 public abstract non-sealed class Message extends Pending {
     private final Endpoint from;
     private final Endpoint to;

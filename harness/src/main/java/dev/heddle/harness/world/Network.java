@@ -188,7 +188,7 @@ public final class Network {
 
     /**
      * Removes the messages that a crash loses: those within the node, and on a {@code fifo} network those in flight to
-     * it. On a {@code udp} network other messages wait for the next incarnation, except for notices.
+     * it. On a {@code udp} network other messages wait for the next incarnation, unless they are lossless.
      */
     void crashed(Node node) {
         for (Channel c : channels) {
@@ -212,7 +212,7 @@ public final class Network {
         }
     }
 
-    /** In simulated time, lets all pending messages arrive at a time at the latest. */
+    /** Caps the arrival time of all pending messages. */
     void dueBy(long nanos) {
         for (Channel c : channels) {
             for (int i = 0; i < c.size(); i++) {
@@ -239,7 +239,7 @@ public final class Network {
         return !c.to().node().up() || cutOff(c);
     }
 
-    /** Returns true if everything on a channel that is not empty was sent after a timer of the receiver expired. */
+    /** Returns true if a {@link Barrier} blocks the channel's oldest message. The channel must not be empty. */
     private static boolean held(Channel c) {
         return Barrier.holds(c.to(), c.get(0));
     }

@@ -50,7 +50,6 @@ public final class Node {
         return up;
     }
 
-    /** Returns the node's disk. */
     public Disk disk() {
         return disk;
     }
@@ -110,7 +109,7 @@ public final class Node {
         incarnation++;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
-        // The incarnation's own random numbers use counters from 1 on.
+        // Counter 0 is free, because the node's random numbers start at 1.
         tearing = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();
         random.reset(seed, index, incarnation);

@@ -1,7 +1,7 @@
 package dev.heddle.harness.world;
 
-/** The process of a node, if it can be asked to end. An adapter sets it by {@link Node#handle(Object)}. */
+/** A node that supports graceful shutdown. An adapter registers it with {@link Node#handle(Object)}. */
 public interface NodeProcess {
-    /** Asks the process to end, as an orchestrator does before an update. It may take its time. */
+    /** Asks the process to shut down, like {@code SIGTERM}. Does not wait for the shutdown. */
     void shutDown();
 }

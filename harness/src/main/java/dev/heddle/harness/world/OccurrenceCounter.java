@@ -21,7 +21,7 @@ final class OccurrenceCounter {
         return previous;
     }
 
-    /** Computes the numbers up to this message, timer or task. */
+    /** Assigns occurrence numbers up to and including {@code pending}. */
     void number(Pending pending) {
         Deque<Pending> unnumbered = new ArrayDeque<>();
         for (Pending p = pending; p != null && !p.numbered(); p = p.previousOnLine()) {

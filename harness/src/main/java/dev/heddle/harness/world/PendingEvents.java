@@ -53,14 +53,14 @@ final class PendingEvents {
         return timers;
     }
 
-    /** Forgets the next event in simulated time. */
+    /** Invalidates the cached next event of simulated time. */
     void changed() {
         if (time != null) {
             time.stepped();
         }
     }
 
-    /** Lets the message of an expired timer wait. */
+    /** Marks a timer as expired, with its message waiting in the mailbox. */
     void expire(Timer timer) {
         timers.expire(timer, history.size());
         if (time != null) {
@@ -128,7 +128,7 @@ final class PendingEvents {
         if (history.bornInStep() == MAX_BIRTHS_PER_STEP) {
             UncontrolledBehavior endless = UncontrolledBehavior.endless(pending.text(), MAX_BIRTHS_PER_STEP);
             failures.uncontrolled(endless);
-            // An exception would be caught, and the loop would go on.
+            // Throw an error, because the looping handler might catch an exception.
             throw new PowerLoss();
         }
         pending.serial = history.size();

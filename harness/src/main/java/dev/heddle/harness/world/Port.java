@@ -160,7 +160,6 @@ public final class Port {
         }
     }
 
-    /** Returns the log of the application. */
     public ApplicationLog log() {
         return log;
     }

@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 
 /** Execution of a task that an actor submitted to its dispatcher, such as the body of a future. */
 public record Run(String owner, String task, int occurrence) implements Handover {
-    /** Parses the event. */
     public static final Verb VERB = new Verb("run n1 TASK#1", (form, rest) -> {
         Owned owned = form.owned(rest, "#");
         return new Run(owned.owner(), owned.name(), owned.occurrence());

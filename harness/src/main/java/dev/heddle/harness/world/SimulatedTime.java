@@ -76,7 +76,7 @@ public final class SimulatedTime {
         return nextNanos;
     }
 
-    /** Returns the time with the fewest digits that is not before {@code from}, but before {@code end}. */
+    /** Returns the roundest time in {@code [from, end)}, or {@code from} if the range is empty. */
     public static long roundest(long from, long end) {
         long unit = LARGEST_UNIT;
         while (unit > 1 && (from + unit - 1) / unit * unit >= end) {
@@ -85,12 +85,12 @@ public final class SimulatedTime {
         return (from + unit - 1) / unit * unit;
     }
 
-    /** Makes the next message from one node to another late, in addition to its ordinary latency. */
+    /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
         link(from, to).delayNanos = nanos;
     }
 
-    /** Lets a node handle nothing until a time. Its clocks go on. */
+    /** Pauses a node until the given time. Its clocks keep running. */
     public void pause(Node node, long untilNanos) {
         node.pausedUntilNanos = untilNanos;
     }
@@ -187,7 +187,7 @@ public final class SimulatedTime {
         return Mix64.mix(Mix64.mix(link.seed, now) + link.place);
     }
 
-    /** Returns a latency in whole microseconds, as nanoseconds. High ones are rare. */
+    /** Returns a latency in nanoseconds, rounded up to whole microseconds. High latencies are rare. */
     private static long latency(Link link, long bits) {
         double unit = unit(bits);
         return (long) Math.ceil(link.least + link.range * unit * unit * unit) * NANOS;
@@ -236,21 +236,21 @@ public final class SimulatedTime {
         return waits;
     }
 
-    /** Returns the one that happens first; the first argument may be null. */
+    /** Returns the event that is due first; {@code a} may be null. */
     static Pending earlier(Pending a, Pending b) {
         if (a == null) {
             return b;
         }
         long dueA = dueNanos(a);
         if (b.dueNanos > dueA) {
-            // A paused receiver handles it even later, so there is no need to look at the receiver.
+            // A pause can only make b later, so skip that lookup.
             return a;
         }
         long dueB = dueNanos(b);
         return dueA < dueB || dueA == dueB && a.serial < b.serial ? a : b;
     }
 
-    /** Returns the time at which the receiver can handle something that is pending, in nanoseconds. */
+    /** Returns the due time in nanoseconds, postponed to the end of the receiver's pause. */
     public static long dueNanos(Pending pending) {
         return Math.max(pending.dueNanos, pending.receiver().node().pausedUntilNanos);
     }

@@ -19,7 +19,6 @@ final class StepContext {
     private Endpoint running;
     private int acted;
 
-    /** @param simulated true if time is simulated */
     StepContext(boolean simulated) {
         this.simulated = simulated;
     }
@@ -90,7 +89,6 @@ final class StepContext {
         return nowNanos;
     }
 
-    /** Returns the threads of the execution. */
     ExecutionThreads threads() {
         return threads;
     }

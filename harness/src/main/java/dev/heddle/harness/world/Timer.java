@@ -29,7 +29,7 @@ public abstract non-sealed class Timer extends Pending {
         return index < 0 && isAwaited();
     }
 
-    /** Returns true if the actor can receive nothing newer before this timer has fired. */
+    /** Returns true if this timer is the actor's {@link Barrier}. */
     final boolean isAwaited() {
         return owner.barrier != null && owner.barrier.timer() == this;
     }
@@ -51,8 +51,8 @@ public abstract non-sealed class Timer extends Pending {
     }
 
     /**
-     * Returns true if it makes a difference that the timer expires now and its message waits: the actor can receive
-     * something else first, and the message {@linkplain #outlivesCancelling() outlives a cancelling}.
+     * Returns true if expiring the timer now could change the outcome: another message can reach the actor first, and
+     * the timer's message {@linkplain #outlivesCancelling() survives cancellation}.
      */
     public final boolean mayExpire(World world) {
         boolean busy = false;
@@ -70,8 +70,8 @@ public abstract non-sealed class Timer extends Pending {
     }
 
     /**
-     * Returns true if the actor handles the message of this timer even if it cancels the timer while the message is in
-     * its mailbox. If not, a message that waits has the same effect as a timer that fires later.
+     * Returns true if the timer's message is still handled when the timer is cancelled after it has expired. Otherwise
+     * expiry need not be simulated separately from firing.
      */
     protected boolean outlivesCancelling() {
         return true;

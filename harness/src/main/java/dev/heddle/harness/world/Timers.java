@@ -122,7 +122,7 @@ final class Timers {
         return first;
     }
 
-    /** Returns the second timer if it can be handled, and before the first. */
+    /** Returns {@code other} if it may fire and is due earlier, otherwise {@code first}. */
     private static Timer earlier(Timer first, Timer other) {
         return SimulatedTime.earlier(first, other) == other && other.mayFire() ? other : first;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An action of the target that cannot be repeated: it blocked, hung, or used a thread or clock that Heddle does not
+ * An action of the target that cannot be replayed: it blocked, hung, or used a thread or clock that Heddle does not
  * control.
  *
  * @param what one line that describes the action and its origin
@@ -26,14 +26,14 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
         return lines;
     }
 
-    /** Returns the behavior for a step that sends endlessly. */
+    /** Describes a step that sends in an endless loop. */
     static UncontrolledBehavior endless(String last, int count) {
         String what = "one step created " + count + " messages, timers and tasks; the last one is " + last;
         return new UncontrolledBehavior(
                 what, "make the handler return: it creates them in an endless loop", new Throwable(what));
     }
 
-    /** Returns the behavior for an actor that handles the messages of its stash again and again. */
+    /** Describes an actor that unstashes in an endless loop. */
     static UncontrolledBehavior endlessStash(String actor, int count, Failure first) {
         String what = actor + " handled " + count + " stashed or replayed messages in one step"
                 + (first == null ? "" : "; the first exception was " + first.cause());

@@ -10,7 +10,6 @@ public final class UncontrolledException extends RuntimeException {
         this.behavior = behavior;
     }
 
-    /** Returns the target's behavior. */
     public UncontrolledBehavior behavior() {
         return behavior;
     }

@@ -2,7 +2,7 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.NodeView;
 
-/** Keeps the last node's view, because all invariants read the same one after a step. */
+/** A cache of the most recently read view, because all invariants read the same node after a step. */
 final class Views {
     private Node viewed;
     private NodeView view;

@@ -11,7 +11,7 @@ final class WakeUp extends Timer {
     /** True if the node of the sleeper has crashed, so that the rest of the handler never happens. */
     boolean abandoned;
 
-    /** @param waiting true if the sleeper waits for other handlers, so that they must not wait for it */
+    /** @param waiting true if the sleeper waits for other sleepers, which then must not wait for it in turn */
     WakeUp(Endpoint owner, long deadlineNanos, ExecutionThreads threads, boolean waiting) {
         super(owner, deadlineNanos);
         this.waiting = waiting;

@@ -101,7 +101,6 @@ public final class World implements Cluster {
         views.forget();
     }
 
-    /** Returns the threads that run the executions. */
     public ExecutionThreads threads() {
         return context.threads();
     }
@@ -179,7 +178,6 @@ public final class World implements Cluster {
         return pendingEvents.time();
     }
 
-    /** Returns the fair end of the execution. */
     public FairEnd fairEnd() {
         return fairEnd;
     }
@@ -189,7 +187,6 @@ public final class World implements Cluster {
         return node.up() && system.lifeless(node);
     }
 
-    /** Returns the network. */
     public Network network() {
         return network;
     }
@@ -335,7 +332,6 @@ public final class World implements Cluster {
         context.end();
     }
 
-    /** Crashes a node. */
     public void crash(Node node) {
         nodes.down(node);
         stopCrashed(node);
