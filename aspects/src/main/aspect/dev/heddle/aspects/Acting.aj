@@ -45,7 +45,7 @@ public aspect Acting {
         Advice.receives(cell);
     }
 
-    /** In the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */
+    /** Advises the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */
     before(ActorCell cell, Throwable thrown) : execution(void FaultHandling.handleInvokeFailure(..))
             && within(FaultHandling) && this(cell) && args(*, thrown) {
         Advice.threw(cell, thrown);

@@ -14,7 +14,7 @@ public aspect ActorNames {
         return Advice.named() ? Advice.uid() : proceed();
     }
 
-    /** In the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */
+    /** Advises the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */
     String around(ActorCell parent) :
             execution(String Children.randomName()) && within(Children) && this(parent) {
         return Advice.namesTopLevel(parent) ? Advice.topLevelName() : proceed(parent);

@@ -15,7 +15,7 @@ public aspect Remoting {
         return Advice.connect(system, provider) == null ? proceed(system, provider) : null;
     }
 
-    /** Akka's own code quarantines without an alarm only if the transport is Artery. */
+    /** Akka passes the {@code harmless} flag only to Artery, so forward it to the simulated transport. */
     @SuppressAjWarnings("adviceDidNotMatch")
     void around(Address address, Option<Object> uid, String reason, boolean harmless) :
             execution(void akka.remote.RemoteWatche*.quarantine(Address, Option, String, boolean))

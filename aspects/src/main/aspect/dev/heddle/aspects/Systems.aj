@@ -30,13 +30,13 @@ public aspect Systems {
         Advice.terminatesSystem();
     }
 
-    /** The guardian of an application ends the whole system if an actor throws an {@code Error}. */
+    /** Stops only the node if an actor throws an {@code Error}. The guardian would terminate the whole system. */
     boolean around(ActorContext supervisor, ActorRef child) :
             execution(boolean SupervisorStrategy.handleFailure(..)) && args(supervisor, child, ..) {
         return proceed(supervisor, child) || Advice.endsNode(supervisor, child);
     }
 
-    /** The default logger waits for an answer when it starts. Actor systems under test do without it. */
+    /** Skips the default loggers in systems under test, because starting them blocks. */
     void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
         if (Advice.current() == null) {
             proceed();

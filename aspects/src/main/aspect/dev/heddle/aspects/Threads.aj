@@ -65,7 +65,7 @@ public aspect Threads {
                 : proceed(stage, other, body);
     }
 
-    /** The result of {@code Patterns.ask}: even {@code thenApply} runs on the common pool here. */
+    /** Overrides the executor of {@code Patterns.ask} results, which use the common pool even for thenApply. */
     public Executor scala.concurrent.java8.FuturesConvertersImpl.CF.defaultExecutor() {
         return Stages.defaultExecutor();
     }

@@ -19,8 +19,8 @@ public aspect TimerCalls {
     }
 
     /**
-     * The timeouts of persistent actors for their own recovery. Any armed timer may fire before a message arrives, so
-     * these would fail healthy actors. A failing journal is reported separately.
+     * Disables the recovery timeouts of persistent actors. Any armed timer may fire before a message arrives, so these
+     * would fail healthy actors. A failing journal is reported separately.
      */
     @SuppressAjWarnings("adviceDidNotMatch")
     Cancellable around() : call(Cancellable *.schedule*(..))

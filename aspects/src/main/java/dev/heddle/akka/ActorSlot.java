@@ -32,7 +32,7 @@ final class ActorSlot extends NodeSlot implements NodeContext {
         viewHook = "the state of " + node.name();
     }
 
-    /** Keeps a watch on a node that has never started, until the node boots. */
+    /** Defers a watch until the node's first start. */
     void watchLater(SystemMessage watch) {
         early.add(watch);
     }
@@ -60,7 +60,6 @@ final class ActorSlot extends NodeSlot implements NodeContext {
         return ref;
     }
 
-    /** Returns the object that creates the node's actor. */
     NodeActor actor() {
         return actor;
     }

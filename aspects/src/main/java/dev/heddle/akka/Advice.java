@@ -31,7 +31,7 @@ import scala.Option;
 public final class Advice {
     private Advice() {}
 
-    /** Returns the controller whose code the calling thread runs, or null. */
+    /** Returns the controller that is active on the calling thread, or null. */
     public static SystemController current() {
         return Current.controller() instanceof JdkCalls calls ? calls.controller() : null;
     }
@@ -199,8 +199,8 @@ public final class Advice {
     }
 
     /**
-     * Stops the node of a failed top-level actor, where the guardian would terminate the actor system. Returns false if
-     * the supervisor is not the guardian, or the actor belongs to no node.
+     * Stops the node of a failed top-level actor instead of terminating the actor system. Returns false if the
+     * supervisor is not the guardian, or the actor belongs to no node.
      */
     public static boolean endsNode(ActorContext supervisor, ActorRef child) {
         SystemController controller = current();
@@ -215,7 +215,7 @@ public final class Advice {
         }
     }
 
-    /** Returns the configuration for a new actor system. A node of a cluster has an address of its own. */
+    /** Returns the configuration for a new actor system. In a cluster, adds the node's address. */
     public static Config config(Config applicationConfig, String name) {
         ClusterNode node = clusterNode();
         return node == null ? applicationConfig : node.config(applicationConfig, name);
@@ -247,7 +247,7 @@ public final class Advice {
         return node == null ? null : node.transport();
     }
 
-    /** Refuses messages of a node that has left in good order. Returns false if the system is not under test. */
+    /** Quarantines a node that has left gracefully. Returns false if the system is not under test. */
     public static boolean quarantinesHarmlessly(Address address, Option<Object> uid, String reason) {
         if (connection() instanceof SimulatedTransport transport) {
             transport.quarantine(address, uid, reason, true);
@@ -272,7 +272,7 @@ public final class Advice {
         return node == null ? null : node.http().bind(http, handler, port);
     }
 
-    /** Returns the results that the running node of a cluster remembers, or null. */
+    /** Returns the configuration cache of the running cluster node, or null. */
     public static ConfigResults configResults() {
         ClusterNode node = clusterNode();
         return node == null ? null : node.configResults();

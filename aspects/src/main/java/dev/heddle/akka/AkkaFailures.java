@@ -24,14 +24,11 @@ final class AkkaFailures {
     /** Returns true if Akka stops an actor on purpose: by {@code Kill} or by an unhandled {@code Terminated}. */
     static boolean isMeant(Throwable thrown) {
         Throwable root = root(thrown);
-        // Typed actors have a death pact exception of their own, with the same simple name.
+        // Compare by name, because Akka Typed has a separate DeathPactException.
         return root instanceof ActorKilledException || root.getClass().getSimpleName().equals("DeathPactException");
     }
 
-    /**
-     * Returns true for an exception with which the singleton manager or a shard of Akka Cluster restarts itself,
-     * because others did not answer in time.
-     */
+    /** Returns true if a singleton manager or shard threw the exception to restart itself after a timeout. */
     static boolean isRestart(Throwable thrown) {
         return thrown.getClass().getSimpleName().equals("ClusterSingletonManagerIsStuck")
                 || String.valueOf(thrown.getMessage()).startsWith("Async write timed out after ");

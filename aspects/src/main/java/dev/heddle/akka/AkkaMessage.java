@@ -12,7 +12,7 @@ class AkkaMessage extends Message {
     private final Receiver receiver;
     private final Envelope envelope;
     private final Texts texts;
-    /** The message's state when it was sent, see {@link Texts#state}. */
+    /** A snapshot of the message when it was sent, see {@link Texts#state}. */
     private final Object state;
     /** True if the network duplicated the message. The copies share an object, unlike copies on a real network. */
     private boolean doubled;

@@ -177,7 +177,7 @@ final class AkkaSystem extends ScenarioSystem {
         if (controller.infrastructure().isTouched()
                 || StaticCounters.usedByStreams()
                 || system.guardian().underlying().getChildren().iterator().hasNext()) {
-            // An actor did not stop, or Akka's own actors (journals, streams) have state of the execution.
+            // An actor did not stop, or Akka's system actors (journals, streams) hold leftover state.
             close();
             open();
         } else {
@@ -214,7 +214,7 @@ final class AkkaSystem extends ScenarioSystem {
         return registry.slot(name);
     }
 
-    /** Drops the message: it has no receiver. */
+    /** Sends a message to dead letters. */
     void deadLetter(Envelope envelope, ActorRef recipient) {
         system.deadLetters().tell(
                 new DeadLetter(envelope.message(), envelope.sender(), recipient), envelope.sender());

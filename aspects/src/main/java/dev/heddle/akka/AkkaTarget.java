@@ -40,7 +40,7 @@ public final class AkkaTarget implements Target {
             }
             """;
 
-    /** The settings if each node is an actor system of its own. The end of the system is the end of its process. */
+    /** The settings if each node is a separate actor system. */
     private static final String CLUSTER = """
             akka {
               actor.provider = cluster

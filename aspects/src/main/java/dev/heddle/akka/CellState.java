@@ -16,7 +16,7 @@ public final class CellState extends Receiver {
     private final boolean top;
     private CellState outer;
     private int depth;
-    /** The depth of the infrastructure work that this actor interrupts. */
+    /** The saved result of {@link Infrastructure#suspend} while this actor runs. */
     private int suspended;
 
     /** Creates the state of one of Akka's own actors. */

@@ -6,7 +6,7 @@ import akka.actor.InternalActorRef;
 import akka.dispatch.Envelope;
 import dev.heddle.harness.world.Endpoint;
 
-/** An actor below a node's own actor, as the receiver of a command. It is looked up when the command is delivered. */
+/** A descendant of a node's top-level actor that receives a command. It is looked up at delivery. */
 final class ChildReceiver extends Receiver {
     private final SystemController controller;
     private final ActorSlot node;

@@ -36,6 +36,6 @@ final class ClientRefs extends AddressRef {
 
     @Override
     public void $bang(Object message, ActorRef sender) {
-        // This is only the folder of the clients' addresses.
+        // /clients is only a parent path and receives no messages.
     }
 }

@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import scala.collection.immutable.Map.Map1;
 
-/** A node of a cluster: an actor system of its own, with the application's own start-up code. */
+/** A cluster node: a separate actor system, created by the application's start-up code. */
 final class ClusterNode extends NodeSlot implements Wire {
     private static final int PORT = 2551;
     private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -48,7 +48,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     private static final long MAX_START_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClusterSystem cluster;
-    /** The configuration that the application passes at each start, and that of the node, which is made from it. */
+    /** The application's configuration, from which {@link #config} is derived. */
     private Config given;
     private Config config;
     private ConfigResults configResults;
@@ -59,13 +59,13 @@ final class ClusterNode extends NodeSlot implements Wire {
     private ClientRefs clients;
     /** The actor that clients' commands go to. */
     private ActorRef entry;
-    /** True if the scenario names this actor; otherwise it is the guardian. */
+    /** True if the scenario chose {@link #entry}; false if it defaults to the guardian. */
     private boolean hasEntry;
     /** The durable distributed data of the node, by store and key. They survive crashes. */
     private final Map<String, Map<String, SerializedMessage>> durableData = new HashMap<>();
-    /** The actors that the application started next to Akka's own. */
+    /** The actors that the application started with {@code systemActorOf}. */
     private final Set<ActorRef> started = new HashSet<>();
-    /** The running actors of the application. Singletons and entities have a name, others an empty text. */
+    /** The application's running actors, with their singleton or entity name, or an empty string. */
     private final Map<ActorCell, String> actors = new LinkedHashMap<>();
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision removal;
@@ -104,7 +104,7 @@ final class ClusterNode extends NodeSlot implements Wire {
      * @param name the name of the actor system
      */
     Config config(Config applicationConfig, String name) {
-        // Akka makes a new object with the same settings at each start.
+        // Compare by value, because Akka creates an equal object at each start.
         if (!applicationConfig.equals(given)) {
             given = applicationConfig;
             config = cluster.config().withFallback(applicationConfig).resolve();
@@ -129,7 +129,7 @@ final class ClusterNode extends NodeSlot implements Wire {
         }
         system = own;
         if (configResults == null) {
-            // With the defaults of all libraries, so that the next start does not have to merge them.
+            // Keep the merged configuration, so that the next start need not merge the defaults again.
             config = own.settings().config();
             configResults = new ConfigResults(config);
         }
@@ -150,7 +150,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     void crash() {
         controller.database().crashed(node());
         if (system != null && transport != null) {
-            // Its thread local would keep the system alive as long as the thread.
+            // This ThreadLocal would leak the actor system.
             ((ThreadLocal<?>) Internals.read(ActorRefResolveThreadLocalCache.apply(system), "current")).remove();
         }
         transport = null;
@@ -171,7 +171,7 @@ final class ClusterNode extends NodeSlot implements Wire {
         return transport != null && Cluster.get(system).state().getMembers().iterator().hasNext();
     }
 
-    /** Runs something in the node. */
+    /** Runs code as one step of this node. */
     void run(Runnable body) {
         controller.runStep(body);
     }
@@ -193,7 +193,7 @@ final class ClusterNode extends NodeSlot implements Wire {
         return configResults;
     }
 
-    /** Records that the application started an actor next to Akka's own. */
+    /** Records an actor that the application started with {@code systemActorOf}. */
     void started(ActorRef actor) {
         started.add(actor);
     }

@@ -10,7 +10,7 @@ import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
 
-/** Maps the actors of a cluster node's own system to their names in schedules. */
+/** Maps the actors of one cluster node to their names in schedules. */
 final class ClusterRegistry extends NodeRegistry {
     private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
     private static final String SHARD = "akka.cluster.sharding.Shard";
@@ -78,7 +78,7 @@ final class ClusterRegistry extends NodeRegistry {
                 : "";
     }
 
-    /** Returns the name of a singleton, or of its manager if that is the more specific one. */
+    /** Returns the name of a singleton, or the manager's name if the singleton has the default name. */
     private static String singleton(String path) {
         String[] names = path.split("/");
         String own = names[names.length - 1];

@@ -18,7 +18,7 @@ import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A cluster under test, whose nodes are actor systems of their own. All of them run on the engine's thread. */
+/** A cluster under test, with one actor system per node. All nodes run on the engine's thread. */
 final class ClusterSystem extends ScenarioSystem {
     private final Definition definition;
     private final Config config;

@@ -27,7 +27,7 @@ final class DatabaseCalls implements DatabaseAccess {
 
     /** One run of a handler, a task or a timer. */
     static final class Handler {
-        /** The client that it answered, or null. */
+        /** The client that the handler answered, or null. */
         private Endpoint client;
     }
 
@@ -56,7 +56,7 @@ final class DatabaseCalls implements DatabaseAccess {
             arrives.run();
             return;
         }
-        // Not the actor's own endpoint: answers may overtake the messages that the actor sends to itself.
+        // Use a separate endpoint, so that answers can overtake messages that the actor sends to itself.
         Endpoint journal = controller.port().endpoint(actor.node(), actor.name() + JOURNAL);
         controller.port().submit(
                 new ServiceExchange(controller, journal, controller.texts().normalise(text), arrives, fails));

@@ -10,7 +10,7 @@ import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.LostMessage.Reason;
 import dev.heddle.harness.world.Endpoint;
 
-/** Reports the messages that Akka drops. It subscribes to them as an actor could. */
+/** An event stream subscriber that reports dead letters and unhandled messages. */
 final class DroppedMessages extends AddressRef {
     private static final long serialVersionUID = 1;
 

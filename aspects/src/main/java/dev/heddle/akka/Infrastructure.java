@@ -3,8 +3,8 @@ package dev.heddle.akka;
 import dev.heddle.harness.random.Mix64;
 
 /**
- * Separates the work of a node from work that Akka does once for the whole system when a node first needs it
- * (extensions, system actors). That work belongs to no node, so that a reused system and a new one behave alike.
+ * Tracks infrastructure work: the extensions and system actors that Akka creates on first use. This work is attributed
+ * to no node, so that reused and new actor systems behave alike.
  */
 final class Infrastructure {
     private final boolean shared;
@@ -25,17 +25,13 @@ final class Infrastructure {
         depth -= shared ? 1 : 0;
     }
 
-    /**
-     * Interrupts the work for an actor of a node, which runs while an extension waits. Returns the depth for {@link
-     * #resume}.
-     */
+    /** Suspends infrastructure work while a node's actor runs. Returns the depth for {@link #resume}. */
     int suspend() {
         int suspended = depth;
         depth = 0;
         return suspended;
     }
 
-    /** Resumes interrupted work. */
     void resume(int suspended) {
         depth = suspended;
     }

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /** Answers the JDK calls of controlled code: with virtual time, random bits or tasks, or with a refusal. */
 final class JdkCalls implements JdkController {
-    /** The virtual time between two looks at a future, and the time after which the wait counts as endless. */
+    /** The polling interval for a future, and the wait that counts as endless, in virtual time. */
     private static final long WAIT_NANOS = 100_000_000;
     private static final long LONGEST_WAIT_NANOS = 300_000_000_000L;
 
@@ -49,7 +49,7 @@ final class JdkCalls implements JdkController {
         return controller.port().log();
     }
 
-    /** A node of a cluster may wait for its own actors, for timers and for other nodes, above all while it starts. */
+    /** A cluster node may block on its actors, timers or other nodes, typically during start-up. */
     @Override
     public boolean runUntil(BooleanSupplier condition, long nanos) {
         queue.runUntil(condition);

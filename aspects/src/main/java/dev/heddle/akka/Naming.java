@@ -2,7 +2,7 @@ package dev.heddle.akka;
 
 import akka.actor.ActorPath;
 
-/** Generates the uids and names that Akka would take from global counters and generators, so that they repeat. */
+/** Deterministic replacements for the uids and names that Akka takes from global counters and generators. */
 final class Naming {
     private final SystemController controller;
     private int nextUid;

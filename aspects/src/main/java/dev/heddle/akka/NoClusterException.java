@@ -16,7 +16,7 @@ final class NoClusterException extends ConfigurationException {
         super("the nodes of this scenario share one actor system, without Akka Cluster");
     }
 
-    /** Returns the rejection if a cluster was the cause of an actor's failure, or null. */
+    /** Returns a report if this exception is among the causes of an actor's failure, otherwise null. */
     static UncontrolledBehavior uncontrolled(String actor, Throwable thrown) {
         if (!CauseChain.anyMatch(thrown, cause -> cause instanceof NoClusterException)) {
             return null;

@@ -25,7 +25,7 @@ final class NodeActor {
         type = resultType(factory);
     }
 
-    /** Returns the properties of a new actor. */
+    /** Returns the {@code Props} of a new actor. */
     @SuppressWarnings("unchecked")
     Props props() {
         if (Props.class.isAssignableFrom(type)) {

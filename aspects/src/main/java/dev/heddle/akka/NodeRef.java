@@ -11,10 +11,7 @@ import akka.dispatch.sysmsg.Watch;
 import dev.heddle.akka.internal.AddressRef;
 import scala.collection.Iterator;
 
-/**
- * The address of a node. It has the path and uid of the node's actor in each incarnation, so it equals their
- * references.
- */
+/** The address of a node. It equals the reference of the node's actor in every incarnation. */
 final class NodeRef extends AddressRef {
     private static final long serialVersionUID = 1;
 

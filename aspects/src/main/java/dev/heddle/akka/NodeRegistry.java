@@ -67,7 +67,7 @@ abstract class NodeRegistry {
     /** Returns true if several nodes share the actor system. */
     abstract boolean sharesSystem();
 
-    /** Returns the node that owns the work of Akka's own actor, or null if no node does. */
+    /** Returns the endpoint to which the work of Akka's system actors is attributed, or null. */
     Endpoint ownerOfInternalWork() {
         return port.running();
     }

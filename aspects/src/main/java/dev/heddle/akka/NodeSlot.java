@@ -32,7 +32,7 @@ abstract class NodeSlot extends Receiver {
         return node.name();
     }
 
-    /** Returns the node's own top-level actor, or null if the node is down or has several. */
+    /** Returns the node's top-level actor, or null if the node is down or is a cluster node. */
     CellState top() {
         return null;
     }

@@ -41,8 +41,8 @@ final class Orchestrator {
     }
 
     /**
-     * Lets a node join the cluster of the first node that it reaches and that has one. The first node founds a new
-     * cluster, but only if it reaches all others and none of them has one.
+     * Joins a node to the cluster through the members that it can reach. If there are no members, the first node forms
+     * a new cluster, provided that it reaches all other nodes.
      */
     void discover(ClusterNode node) {
         discover(node, DISCOVERY_SECONDS);

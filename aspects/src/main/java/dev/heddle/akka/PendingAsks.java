@@ -7,10 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The asks of all nodes that wait for an answer. After the first answer, Akka itself handles everything else that is
- * sent there.
- */
+/** The unanswered asks of all nodes. The engine delivers the first answer; Akka handles later answers. */
 final class PendingAsks {
     private final SystemController controller;
     /** The asks by the last part of their path. */

@@ -3,7 +3,7 @@ package dev.heddle.akka;
 import akka.actor.Cancellable;
 import dev.heddle.harness.world.Endpoint;
 
-/** A periodic timer. Each firing is a timer of its own. */
+/** A periodic timer, which arms a new {@link AkkaTimer} for each firing. */
 final class Periodic implements Cancellable {
     private final SystemController controller;
     private final TimerJob job;

@@ -3,7 +3,7 @@ package dev.heddle.akka;
 import akka.dispatch.Envelope;
 import dev.heddle.harness.world.Endpoint;
 
-/** A receiver of messages: an actor, an ask or a client. */
+/** A receiver of messages: an actor, a node or an ask. */
 abstract class Receiver {
     /** Returns the receiver's address, or null if it belongs to no node. */
     abstract Endpoint endpoint();

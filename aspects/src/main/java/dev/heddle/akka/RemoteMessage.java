@@ -12,7 +12,7 @@ final class RemoteMessage extends Message {
     private final boolean lossless;
     private final Runnable arrives;
 
-    /** @param content the object that names the message */
+    /** @param content the message before serialization, used for its text */
     RemoteMessage(Endpoint from, Endpoint to, Object content, Texts texts, boolean lossless, Runnable arrives) {
         super(from, to);
         this.content = content;

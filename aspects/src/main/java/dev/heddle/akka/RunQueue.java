@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * The work that Akka queues for itself within a step: mailboxes with system messages, and tasks. It runs in order, and
- * nested only if a piece of work waits for a later one.
+ * Akka's internal work within a step: mailboxes with system messages, and tasks. Items run in order. If an item blocks,
+ * later items run inside the blocking call.
  */
 final class RunQueue {
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
@@ -34,7 +34,7 @@ final class RunQueue {
         }
     }
 
-    /** Runs one piece of work. Exceptions that pass Akka's supervision end here. */
+    /** Runs one item, and handles exceptions that escape Akka's supervision. */
     void run(Runnable work) {
         CellState outer = controller.running();
         try {

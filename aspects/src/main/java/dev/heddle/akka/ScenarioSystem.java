@@ -9,7 +9,7 @@ import dev.heddle.harness.world.TargetSystem;
 
 /** A system under test with the commands that a scenario's clients send to it. */
 abstract class ScenarioSystem implements TargetSystem {
-    /** Null if clients send none. */
+    /** Null if the scenario has no commands. */
     final Commands commands;
 
     ScenarioSystem(Commands commands) {

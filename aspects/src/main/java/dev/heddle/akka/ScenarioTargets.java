@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * Creates targets from a user's method that returns a {@link Scenario}.
  *
  * <p>The command line, JUnit and the Maven plugin load this class by name through the loader of the scenario, and use
- * it only as a {@link TargetFactory}, because it links to the user's API, which may live below the engine. Each failure
- * of the scenario is an {@link IllegalArgumentException} with a message of one line.
+ * it only as a {@link TargetFactory}, because it links to the user's API, which may be in a child class loader. Each
+ * failure of the scenario is an {@link IllegalArgumentException} with a message of one line.
  */
 public final class ScenarioTargets implements TargetFactory {
     private final Class<?> type;

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Maps the actors of one system to nodes, each of which is a top-level actor. */
 final class SharedRegistry extends NodeRegistry {
-    /** Typed actors start this actor when they first need it. It keeps nothing of an execution. */
+    /** Akka Typed starts this actor on first use. It keeps no state between executions. */
     private static final String EVENT_STREAM = "/system/eventstream";
 
     private final ActorSlot[] slots;

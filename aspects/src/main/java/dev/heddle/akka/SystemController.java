@@ -93,7 +93,7 @@ public final class SystemController {
         }
     }
 
-    /** Creates an actor system, which waits for its own actors while it starts. */
+    /** Runs start-up code as one step and returns its result. Exceptions propagate to the caller. */
     <T> T call(Supplier<T> body) {
         JdkController outside = enter();
         try {
@@ -124,7 +124,7 @@ public final class SystemController {
         direct = null;
     }
 
-    /** Runs the end of a node. Nothing that the node does in this step has an effect. */
+    /** Runs a step that stops a node. Nothing that the node does in this step has an effect. */
     void stopStep(Runnable body) {
         stopping = true;
         try {
@@ -134,7 +134,7 @@ public final class SystemController {
         }
     }
 
-    /** Begins a step on the calling thread. Returns the engine whose code the thread ran before. */
+    /** Begins a step on the calling thread. Returns the thread's previous controller, or null. */
     private JdkController enter() {
         if (Thread.currentThread() != thread) {
             moveHere();
@@ -320,8 +320,8 @@ public final class SystemController {
     }
 
     /**
-     * Returns true while one of Akka's own actors works in a system that belongs to one node. The node's code may wait
-     * for its answer, because Akka's own actors finish their work within the step.
+     * Returns true while a system actor of a cluster node runs. Such actors answer within the step, so the node's code
+     * may block on them.
      */
     boolean isNodesOwnAkka() {
         return !registry.sharesSystem() && running != null && running.slot == null;

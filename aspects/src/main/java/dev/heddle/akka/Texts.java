@@ -33,12 +33,12 @@ final class Texts {
         custom = registry.definition().messageText();
     }
 
-    /** The scenario's own text for a message that may have changed since. */
+    /** The result of the scenario's {@code messageText} for a mutable message. */
     private record CustomText(String text) {}
 
     /**
-     * Returns the current state of a message, for {@link #text}. The state of an immutable message is the message
-     * itself. A message that Akka adapts on arrival is shown as it was sent.
+     * Returns a snapshot of a message for {@link #text}, or the message itself if it is immutable. Removes Akka's
+     * wrappers first.
      */
     Object state(Object payload) {
         Object sent = PersistenceMessages.withoutEnvelope(Wrapping.sent(payload));
@@ -46,7 +46,7 @@ final class Texts {
         return custom == null || state == sent ? state : new CustomText(custom(sent));
     }
 
-    /** Returns the text for a message's state. */
+    /** Returns the text of a snapshot. */
     String text(Object state) {
         if (state instanceof CustomText known) {
             return normalise(known.text());
@@ -54,7 +54,7 @@ final class Texts {
         return normalise(custom == null ? ObjectText.of(state) : custom(state));
     }
 
-    /** Returns the current text of a message if it differs from that of an earlier state, or null. */
+    /** Returns the current text of a message if it differs from the snapshot, otherwise null. */
     String changed(Object state, Object payload) {
         Object present = state(payload);
         boolean differs = state instanceof CustomText ? !state.equals(present) : ObjectText.differ(state, present);
@@ -66,8 +66,8 @@ final class Texts {
     }
 
     /**
-     * Returns the messages that the fault {@code corrupt} may replace a message with. A message that is adapted on
-     * arrival is changed before that.
+     * Returns the messages that the fault {@code corrupt} may replace a message with. Keeps Akka Typed's adapter around
+     * each.
      */
     List<Object> corruptions(Object payload) {
         return registry.corruptions(Wrapping.sent(payload)).stream()
@@ -75,7 +75,7 @@ final class Texts {
                 .toList();
     }
 
-    /** Returns the state of the object that names a timer which sends a message, for {@link #text}. */
+    /** Returns the name of the timer that sends this message, as a snapshot for {@link #text}. */
     Object timerName(Object message) {
         if (message instanceof TimerSchedulerImpl.TimerMsg own) {
             return state(own.key());
@@ -87,9 +87,7 @@ final class Texts {
         return message.getClass().getName().equals(STATE_TIMEOUT) ? "StateTimeout" : state(message);
     }
 
-    /**
-     * Returns true for a message by which Akka recognizes a timer that was cancelled, and then discards the message.
-     */
+    /** Returns true for a timer message that Akka discards if the timer has been cancelled. */
     static boolean isNumbered(Object message) {
         return message instanceof TimerSchedulerImpl.TimerMsg
                 || message instanceof FSM.Timer
@@ -122,7 +120,7 @@ final class Texts {
         return null;
     }
 
-    /** Returns true if this body of a timer ends an ask, which does nothing once an answer has come. */
+    /** Returns true if the timer's body is the timeout of an ask. */
     static boolean endsAsk(Class<?> body) {
         return body.getName().startsWith(ASK);
     }
@@ -139,7 +137,7 @@ final class Texts {
         return lambda < 0 ? simple : simple + ".lambda";
     }
 
-    /** Returns the name of a message's class, or null if the message's text says more. */
+    /** Returns the simple name of a message's class, or null for strings and enums. */
     static String kind(Object payload) {
         Object sent = Wrapping.sent(payload);
         if (sent == null || sent instanceof CharSequence || sent instanceof Enum<?>) {

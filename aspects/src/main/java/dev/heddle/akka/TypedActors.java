@@ -31,8 +31,8 @@ final class TypedActors {
     }
 
     /**
-     * Returns the object that has the actor's state: the actor itself, or of a typed actor the state that it stores or
-     * its current behavior.
+     * Returns the object that holds an actor's state: a classic actor itself, or a typed actor's persistent state or
+     * current behavior.
      */
     static Object instance(Actor actor) {
         return PersistentActors.state(behavior(actor));

@@ -12,14 +12,14 @@ import java.util.function.Function;
 import scala.Product;
 
 /**
- * The state of a node whose scenario defines no {@link NodeView} of its own.
+ * The default view of a node, used if the scenario defines no {@link NodeView}.
  *
  * @param actor the node's actor
  * @param state the state that the scenario reads from it; by default the actor itself
  * @param starts the number of starts of the node
  */
 record ActorView(Object actor, Object state, int starts) implements NodeView {
-    /** Returns the view of a state, which may be a view itself. */
+    /** Wraps a state in a view, unless the state is already a view. */
     static NodeView of(Object actor, Object state, int starts) {
         return state instanceof NodeView own ? own : new ActorView(actor, state, starts);
     }
@@ -65,7 +65,7 @@ record ActorView(Object actor, Object state, int starts) implements NodeView {
         return actor instanceof Actor classic && value == classic.self();
     }
 
-    /** The fields of an actor are too slow to read after each step of a campaign. */
+    /** Returns null if the state is the whole actor, whose fields are too slow to read after every step. */
     @Override
     public String mode() {
         return state == actor ? null : NodeView.super.mode();

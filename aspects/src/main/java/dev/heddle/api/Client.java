@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.Adapter;
 public final class Client {
     private final ActorRef ref;
 
-    /** Creates a client with this address. */
     public Client(ActorRef ref) {
         this.ref = ref;
     }

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 final class ClientCommands {
     private final List<CommandSource> sources = new ArrayList<>();
     private Function<Draws, ?> probe;
-    /** The scenario's own commands, or those made from the sources; null if there are none. */
+    /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
 
-    /** Adds a kind of command for some of these nodes. */
+    /** Adds a kind of command that clients send to the nodes in {@code to}. */
     void add(NodeSpecs nodes, List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, ?> message) {
         nodes.checkReceivers(to);
         to.stream().collect(Collectors.groupingBy(node -> node.receiver, LinkedHashMap::new, Collectors.toList()))
@@ -22,7 +22,7 @@ final class ClientCommands {
                         new CommandSource(group.stream().map(node -> node.name).toList(), receiver, message)));
     }
 
-    /** Sets commands that have a syntax of their own. */
+    /** Sets a custom {@link Commands} implementation. */
     void own(Commands value) {
         commands = value;
     }
@@ -40,7 +40,7 @@ final class ClientCommands {
         return commands;
     }
 
-    /** Returns the answer with this text, or the text itself if the commands have a syntax of their own. */
+    /** Parses an answer. With custom commands, returns the text unchanged. */
     Object answer(String text) {
         return all() instanceof DrawnCommands drawn ? drawn.read(text) : text;
     }

@@ -25,8 +25,8 @@ public interface Commands {
     }
 
     /**
-     * Returns the message for the text of a command that contains the address to answer, as messages to typed actors
-     * do: {@code Adapter.toTyped(client)}.
+     * Returns the message for a command that needs a reply address. For typed actors, use
+     * {@code Adapter.toTyped(client)}.
      *
      * @param client the client's address; answers sent to it are recorded
      */
@@ -39,7 +39,7 @@ public interface Commands {
         return true;
     }
 
-    /** Returns true if clients send this command to a node; by default if they send any to it. */
+    /** Returns true if clients send this command to a node. Defaults to {@link #addresses}. */
     default boolean sends(String text, String node) {
         return addresses(node);
     }
@@ -52,8 +52,8 @@ public interface Commands {
     }
 
     /**
-     * Returns a name for the operation that a command asks for, or null if each command is an operation of its own. Two
-     * commands of a client with the same name are the same operation, such as a retry with the same sequence number.
+     * Returns an id for the command's operation, or null if every command is a new operation. Commands of one client
+     * with equal ids, such as retries, count as one operation.
      */
     default String operation(String text) {
         return null;

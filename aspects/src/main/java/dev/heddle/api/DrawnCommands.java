@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Commands that a scenario makes as objects. A command for an actor below the node's own one begins with that actor's
- * path, as in {@code /carts/cart-1 Add[item=2]}.
+ * Commands that a scenario creates as objects. The text of a command for a child actor begins with the child's path, as
+ * in {@code /carts/cart-1 Add[item=2]}.
  */
 final class DrawnCommands implements Commands {
     /** The number of sample commands of each kind. Schedules can use the simple names of the samples' classes. */
@@ -106,7 +106,7 @@ final class DrawnCommands implements Commands {
         return text;
     }
 
-    /** A command that no source is known to make may be sent to any node. */
+    /** A command that matches no sample may be sent to any node. */
     @Override
     public boolean sends(String text, String node) {
         String path = receiver(text);

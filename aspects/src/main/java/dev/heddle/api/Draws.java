@@ -2,7 +2,7 @@ package dev.heddle.api;
 
 import dev.heddle.harness.random.Rng;
 
-/** The random values from which a client's command is made. They follow from the seed. */
+/** The source of random values for a client's command. The seed determines all values. */
 public final class Draws {
     private final Rng rng;
     private final int count;
@@ -36,7 +36,7 @@ public final class Draws {
         return rng.chance(probability);
     }
 
-    /** Returns the number of this command in the execution, from 1: a value that no other command has. */
+    /** Returns the unique, 1-based number of this command in the execution. */
     public int number() {
         return count + 1;
     }

@@ -6,10 +6,7 @@ import dev.heddle.invariants.FairEndMonitor;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Checks a scenario's own property of the states of its nodes, which must hold in the end. A node whose actor has
- * stopped violates it.
- */
+/** Checks a {@link Scenario#eventually} property. Reading a node whose actor has stopped violates the property. */
 final class FinalStateMonitor implements FairEndMonitor {
     private final String id;
     private final Scenario scenario;
@@ -39,7 +36,7 @@ final class FinalStateMonitor implements FairEndMonitor {
         return isOwedBy(cluster) && !holds(cluster);
     }
 
-    /** Evaluates the property without the text of a violation, which takes much longer. */
+    /** Evaluates the property without building the violation's text, which is slow. */
     private boolean holds(Cluster cluster) {
         try {
             return property.test(states(cluster));

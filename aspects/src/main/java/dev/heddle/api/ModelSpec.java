@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** A {@link SequentialModel} as a specification over the texts of commands. */
 final class ModelSpec<S> implements SequentialSpec<S> {
-    /** Cached, because searches perform the same few commands repeatedly. */
+    /** The size of the cache of parsed commands. Searches apply the same few commands repeatedly. */
     private static final int MAX_KNOWN = 1_000;
 
     private final Scenario scenario;

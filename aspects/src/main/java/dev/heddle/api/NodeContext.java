@@ -20,7 +20,7 @@ public interface NodeContext {
      * Returns the address of a node's top-level actor. It stays valid over crashes: a message reaches the incarnation
      * that is running when the message is delivered. It equals that actor's own reference.
      *
-     * @throws IllegalArgumentException if there is no such node
+     * @throws dev.heddle.harness.world.HookError if there is no such node
      */
     ActorRef ref(String name);
 
@@ -38,8 +38,8 @@ public interface NodeContext {
 
     /**
      * Returns an external service for this node's actors. Each call reaches the stand-in at once, and a result that is
-     * a {@code CompletionStage} or a {@code Future} arrives later, as an event of its own. With the fault {@code
-     * service}, it may fail although the call took effect.
+     * a {@code CompletionStage} or a {@code Future} arrives later, as a separate event. With the fault {@code service},
+     * it may fail although the call took effect.
      */
     <T> T use(StandIn<T> service);
 

@@ -57,8 +57,8 @@ public final class NodeSpec<A, S> {
     /**
      * Sets the state of a typed actor, see {@link #state(Function)}.
      *
-     * @param type the class of the behavior, or of the state that a persistent actor stores; while the actor has
-     *     another one, nothing is shown
+     * @param type the class of the behavior, or of the state that a persistent actor stores; while the class differs,
+     *     the node has no state
      */
     public <B, T> NodeSpec<A, T> state(Class<B> type, Function<B, T> read) {
         return new NodeSpec<>(name, actor, firstMessages, type, live -> read.apply(type.cast(live)), receiver);
@@ -72,9 +72,9 @@ public final class NodeSpec<A, S> {
     }
 
     /**
-     * Returns an actor of this node as the receiver of clients' commands.
+     * Returns a copy whose commands go to a child actor.
      *
-     * @param path the path below the node's own actor, such as {@code worker} or {@code carts/cart-1}
+     * @param path the path below the node's top-level actor, such as {@code worker} or {@code carts/cart-1}
      */
     public NodeSpec<A, S> child(String path) {
         return new NodeSpec<>(name, actor, firstMessages, stateOwner, state, path);

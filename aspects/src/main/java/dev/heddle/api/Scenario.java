@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /**
  * A system of actors to test: its nodes, the commands of its clients, and the properties that must hold.
  *
- * <p>Heddle runs a method that returns a scenario, and takes no parameters or a {@link Setup}:
+ * <p>Define a scenario in a method that takes either no parameters or a {@link Setup}:
  *
  * <pre>{@code
  * static Scenario shop() {
@@ -54,7 +54,7 @@ public final class Scenario {
     final List<Invariant> invariants = new ArrayList<>();
     final List<Invariant> optionalInvariants = new ArrayList<>();
     final Map<String, Double> weights = new TreeMap<>();
-    /** Null unless the nodes are actor systems of their own. */
+    /** The start-up code of a cluster node, or null if the scenario is not a cluster. */
     Supplier<Object> application;
     int clients = DEFAULT_CLIENTS;
     Set<FaultKind> tolerates = Set.of();
@@ -107,8 +107,8 @@ public final class Scenario {
     }
 
     /**
-     * Creates a scenario of a cluster, whose nodes are called {@code n1}, {@code n2} and so on. Each node is an actor
-     * system of its own.
+     * Creates a scenario of a cluster, whose nodes are called {@code n1}, {@code n2} and so on. Each node is a separate
+     * actor system.
      *
      * @param application starts the application's actors. Clients' commands go to the actor that it returns.
      */
@@ -175,7 +175,7 @@ public final class Scenario {
     }
 
     /**
-     * Lets clients send commands that contain the address to answer, as messages to typed actors do:
+     * Lets clients send commands that contain a reply address, as messages to typed actors do:
      * {@code (rng, client) -> new Buy(rng.between(1, 3), client.typedRef())}.
      */
     @SafeVarargs
@@ -183,13 +183,13 @@ public final class Scenario {
         return clientsAsk(List.of(node), messages);
     }
 
-    /** Lets clients send commands that contain the address to answer to any node. */
+    /** Lets clients send commands with a reply address to any node. */
     @SafeVarargs
     public final Scenario clientsAsk(BiFunction<Draws, Client, Object>... messages) {
         return clientsAsk(nodes.all(), messages);
     }
 
-    /** Lets clients send commands that contain the address to answer to any of these nodes. */
+    /** Lets clients send commands with a reply address to any of these nodes. */
     @SafeVarargs
     public final Scenario clientsAsk(List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, Object>... messages) {
         for (BiFunction<Draws, Client, Object> message : messages) {
@@ -198,7 +198,7 @@ public final class Scenario {
         return this;
     }
 
-    /** Sets commands that have a syntax of their own, instead of {@code clientsSend}. */
+    /** Sets commands with a custom text format, instead of {@code clientsSend}. */
     public Scenario commands(Commands value) {
         commands.own(value);
         return this;
@@ -233,8 +233,8 @@ public final class Scenario {
     }
 
     /**
-     * Adds a property that must hold in the end: every execution then has a fair end (see {@link #settles}), in which
-     * the property must become true.
+     * Adds a property that must become true after faults stop. Every execution then has a fair end (see
+     * {@link #settles}).
      *
      * @param within the virtual time that this may take
      */
@@ -265,7 +265,7 @@ public final class Scenario {
         return settles(within.compareTo(settles) > 0 ? within : settles, 1);
     }
 
-    /** Adds a property that must hold after every step and depends on earlier ones. It may change the memory. */
+    /** Like {@link #always(String, Predicate)}, with a mutable memory that is created for each execution. */
     public <M> Scenario always(String id, Supplier<M> memory, BiPredicate<M, States> property) {
         return property(new StateProperty(id, this, () -> {
             M ofExecution = memory.get();

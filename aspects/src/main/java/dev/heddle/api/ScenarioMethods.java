@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Finds the scenarios of a class: methods that return one, and lambdas within its methods. */
 public final class ScenarioMethods {
     private static final Set<String> PREFIXES = Set.of("", "lambda", "anonfun");
-    /** Written methods before lambdas, and lambdas as the compiler numbers them. */
+    /** Declared methods first, then lambdas in the compiler's order. */
     private static final Comparator<Method> ORDER = Comparator.comparing(Method::isSynthetic)
             .thenComparing(method -> method.getName().length())
             .thenComparing(Method::getName)
@@ -21,8 +21,8 @@ public final class ScenarioMethods {
     private ScenarioMethods() {}
 
     /**
-     * Returns the methods by name. A lambda has the name of the method that contains it, and the second one of a method
-     * has a number, as in {@code sells-2}.
+     * Returns the methods by name. A lambda is named after its enclosing method; further lambdas get a suffix, as in
+     * {@code sells-2}.
      */
     public static Map<String, Method> of(Class<?> type) {
         Map<String, Method> named = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public final class ScenarioMethods {
                 && (parameters.length == 0 || parameters.length == 1 && isKnown(method, parameters[0]));
     }
 
-    /** Returns true for a {@link Setup}, and for the object around a lambda, which Scala 2 passes as a parameter. */
+    /** Returns true for a {@link Setup}, and for a lambda's enclosing instance, which Scala 2 passes explicitly. */
     private static boolean isKnown(Method method, Class<?> parameter) {
         return parameter == Setup.class || parameter == method.getDeclaringClass()
                 && method.isSynthetic() && Modifier.isStatic(method.getModifiers());

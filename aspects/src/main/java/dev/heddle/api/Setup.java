@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The user's choices for a scenario, which a scenario's method may take as its parameter. A scenario declares its
- * seeded bugs and its options by asking for them. It must ask for all of them each time, whatever the answers are.
+ * The user's settings, which a scenario method may take as its parameter. Calling {@code bug} or {@code option} also
+ * declares that bug or option, so a scenario must make these calls unconditionally.
  */
 public final class Setup {
     /** The number of nodes if the user sets none. */
@@ -91,7 +91,7 @@ public final class Setup {
         return options.get(name);
     }
 
-    /** Declares an option, and returns its value, or the given one if the user sets none. */
+    /** Declares an option and returns its value, or {@code otherwise} if the option is not set. */
     public String option(String name, String values, String summary, String otherwise) {
         String value = option(name, values, summary);
         return value == null ? otherwise : value;

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A scenario's own property of the states of its nodes, checked after each step.
+ * A {@link Scenario#always} property, checked after each step.
  *
  * @param property returns a new function for each execution
  */

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** The states of all nodes after a step, as a property reads them. */
 public final class States {
     private static final String CLIENTS = "clients";
-    /** The number of answers that a violation shows, the latest ones. */
+    /** The number of most recent answers that a violation shows. */
     private static final int MAX_SHOWN = 3;
 
     private final Cluster cluster;
@@ -61,7 +61,7 @@ public final class States {
     /**
      * Returns the value of a field of a node's actor, which may be private.
      *
-     * @throws IllegalArgumentException if the actor has no such field
+     * @throws HookError if the actor has no such field
      */
     @SuppressWarnings("unchecked")
     public <T> T field(NodeSpec<?, ?> node, String name) {
@@ -92,10 +92,7 @@ public final class States {
         return crashes;
     }
 
-    /**
-     * Returns the running actors of a class on all nodes. For persistent actors, returns their states if these have the
-     * class.
-     */
+    /** Returns the running actors, or states of persistent actors, of this type on all nodes. */
     public <T> List<T> all(Class<T> type) {
         List<T> found = new ArrayList<>();
         for (int node = 0; node < nodes.size(); node++) {
@@ -159,7 +156,7 @@ public final class States {
         return index;
     }
 
-    /** Returns the memory of a property, and shows it in violations. */
+    /** Records a property's memory for the violation's text, and returns the memory. */
     <M> M memory(M ofExecution) {
         memory = ofExecution;
         return ofExecution;

@@ -45,7 +45,7 @@ final class CacheFolder {
             String configured = environment.getOrDefault("XDG_CACHE_HOME", "");
             caches = configured.startsWith("/") ? Path.of(configured) : Path.of(home, ".cache");
         }
-        // The home of a user without a home folder is "?".
+        // user.home is "?" if the user has no home folder.
         return caches.isAbsolute() ? caches.resolve("heddle") : null;
     }
 

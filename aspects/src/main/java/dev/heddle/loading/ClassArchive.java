@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
 final class ClassArchive {
 
     /**
-     * A class, as a part of a larger array.
+     * The bytes of a class, as a slice of a larger array.
      *
      * @param source the position on the class path of the entry that holds the original, or {@code GENERATED}
      */

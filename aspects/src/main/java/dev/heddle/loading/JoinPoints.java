@@ -169,10 +169,7 @@ final class JoinPoints {
         return !isLibrary(name) && (file.mentionsMarker() || isDescendant(file.superclass()));
     }
 
-    /**
-     * Returns true for libraries in which no call site is advised. The bridge between Java's and Scala's futures is
-     * not one.
-     */
+    /** Returns true for libraries whose call sites are not advised. Scala's future converters are advised. */
     private static boolean isLibrary(String name) {
         boolean bridge = name.startsWith("scala/compat/java8/") || name.startsWith("scala/concurrent/java8/")
                 || name.startsWith("scala/concurrent/impl/FutureConvertersImpl");

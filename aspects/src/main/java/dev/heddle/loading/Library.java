@@ -77,12 +77,12 @@ enum Library {
         return folder + "actor/ActorSystem.class";
     }
 
-    /** Returns the resource of a class in Heddle's own jar that links to this library instead of the bundled Akka. */
+    /** Returns the resource name of the variant of a Heddle class that links to this library. */
     String linked(String resource) {
         return this == PEKKO ? "META-INF/heddle/pekko/" + resource : resource;
     }
 
-    /** Returns the name that a class of Pekko has in Akka. Other classes keep theirs. Names have slashes. */
+    /** Maps the internal name of a Pekko class to its Akka equivalent. Returns other names unchanged. */
     static String nameInAkka(String name) {
         return name.startsWith(PEKKO.folder) ? AKKA.folder + name.substring(PEKKO.folder.length()) : name;
     }

@@ -46,16 +46,14 @@ final class LoadTimeWeaver extends WeavingAdaptor {
         bcelWorld.getLint().setAll("ignore");
         bcelWorld.setBehaveInJava5Way(true);
         weaver = new BcelWeaver(bcelWorld);
-        // "Not reweavable": classes are woven once, so the woven class need not contain the unwoven one.
+        // Despite the name, true disables reweaving, so a woven class does not embed the original.
         weaver.setReweavableMode(true);
         aspects.forEach(weaver::addLibraryAspect);
         weaver.prepareForWeave();
         enable();
     }
 
-    /**
-     * Returns the woven bytes, or null if the class did not change. They may differ only by an attribute of AspectJ.
-     */
+    /** Returns the woven bytes, or null if the class did not change. A change does not imply advice. */
     synchronized byte[] weave(String className, byte[] bytes) {
         try {
             return weaveClass(className, bytes);
@@ -96,7 +94,7 @@ final class LoadTimeWeaver extends WeavingAdaptor {
         }
     }
 
-    /** Turns each error of the weaver into an exception, and ignores other messages. */
+    /** Turns the weaver's warnings and errors into exceptions, and ignores other messages. */
     private static final class Refusal implements IMessageHandler {
 
         @Override

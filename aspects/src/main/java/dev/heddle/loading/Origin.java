@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The loader that defines a class under test, chosen by the prefix of the class's name.
  *
- * <p>Classes that link to Akka (the aspects, the adapter, the user's API) must be defined beside it. Classes that
- * the engine and a scenario exchange must be defined once, above both.
+ * <p>Classes that link to Akka (the aspects, the adapter, the user's API) must be defined by Akka's loader. Classes
+ * that the engine and a scenario exchange must be defined once, by the parent loader.
  */
 enum Origin {
     /** The JDK if it has the class, otherwise the class path. */

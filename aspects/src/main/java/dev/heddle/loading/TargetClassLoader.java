@@ -25,7 +25,7 @@ final class TargetClassLoader extends ClassLoader {
         registerAsParallelCapable();
     }
 
-    /** The application has its own SLF4J, whose loggers write to the record of the execution. */
+    /** SLF4J is defined by this loader, so that the application's log can be recorded. */
     private static final String LOGGING = "org.slf4j.";
 
     private final ClassPath classPath;

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * The classes under test, loaded so that every join point in them is woven.
  *
  * <p>If the class path contains Akka or Pekko, that library is under test: it, Scala and Heddle's adapter are defined
- * by the target's loader and woven as they load. Otherwise Akka and the adapter are the parent's, woven when Heddle
- * was built. Shared classes, above all the engine, are always the parent's.
+ * by the target's loader and woven as they load. Otherwise Akka and the adapter are the parent's, woven when Heddle was
+ * built. Shared classes, such as the engine, are always the parent's.
  */
 public final class TargetClassPath implements AutoCloseable {
 

@@ -17,9 +17,8 @@ import org.aspectj.weaver.bcel.BcelWeaver;
  * <p>Weaving depends on more than the class: AspectJ looks at the supertypes of each type that a class mentions. So
  * the name of an archive is a checksum of all that the weaver can see: the class path, Heddle, AspectJ and the JDK.
  *
- * <p>Classes from folders, which change often, have an archive of their own. Those from jars depend on the jars alone,
- * unless their weaver looks up a type in a package that a folder has as well; from then on they go to the archive of
- * the folders.
+ * <p>Classes from folders, which change often, have a separate archive. Once the weaver of the jars looks up a type in
+ * a package that also occurs in a folder, further classes from jars go to that archive too.
  */
 final class TargetClasses {
 
@@ -94,7 +93,7 @@ final class TargetClasses {
         return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
-    /** Returns the checksum of everything except the content of folders, of which only the paths and packages count. */
+    /** Returns the checksum of the JDK, Heddle and the jars. For folders, only positions and package names count. */
     private String checksumOfJars() {
         Checksum sum = new Checksum()
                 .add(Runtime.version().toString()).add(System.getProperty("java.vm.vendor"))

@@ -2,8 +2,9 @@
  * Class loading: a {@link dev.heddle.loading.TargetClassPath} holds the user's classes, and their own Akka if they
  * bring one, woven as they load.
  *
- * <p>This package is defined by the application loader, above every Akka, so it must not use types of Akka, Scala,
- * {@code dev.heddle.akka}, {@code dev.heddle.api} or {@code dev.heddle.aspects}. To weave more classes, change {@link
- * dev.heddle.loading.JoinPoints}; to move a package between the loaders, change {@link dev.heddle.loading.Origin}.
+ * <p>This package is defined by the application loader, which may not see the Akka under test, so it must not use types
+ * of Akka, Scala, {@code dev.heddle.akka}, {@code dev.heddle.api} or {@code dev.heddle.aspects}. To weave more classes,
+ * change {@link dev.heddle.loading.JoinPoints}; to move a package between the loaders, change
+ * {@link dev.heddle.loading.Origin}.
  */
 package dev.heddle.loading;

@@ -11,7 +11,7 @@ import java.util.Objects;
  */
 final class Committed {
     private static final int FIRST_CAPACITY = 16;
-    /** Replaces the command of an entry that is known only as the end of a snapshot, which tells its term. */
+    /** The placeholder command of a snapshot's last entry, of which only the term is known. */
     private static final Object COMPACTED = new Object() {
         @Override
         public String toString() {
@@ -42,7 +42,7 @@ final class Committed {
     /**
      * Records a node's log and the end of its committed entries.
      *
-     * @return the first index that has not been compared, up to {@code end} or beyond it
+     * @return the first index that has not been compared; may exceed {@code end}
      */
     long lookAgainFrom(int node, RaftLog log, long end) {
         RaftLog before = logs[node];
@@ -119,7 +119,7 @@ final class Committed {
     }
 
     /**
-     * Adds the command of a known entry of which only the term was known, if the log has that entry.
+     * Replaces a {@link #COMPACTED} placeholder by the log's command, if the terms match.
      *
      * @return true if the command was added
      */

@@ -17,8 +17,8 @@ import java.util.Set;
  * §3.9).
  *
  * <p>It is checked only at the fair end of an execution. If the target has a probe, which must be a command that is
- * appended to the log, an entry of the leader's own term must be committed. Without a probe, the entries that exist
- * must be.
+ * appended to the log, an entry of the leader's own term must be committed. Without a probe, the existing entries must
+ * be committed.
  *
  * <p>In simulated time a probe is always on its way. There it is enough that the leader has committed an entry of its
  * term, and that the other members know of one. Latencies must be much shorter than election timeouts (§5.6).
@@ -176,7 +176,7 @@ final class Convergence implements Invariant {
         return last == term || compacted && log.firstIndex() > 1 && last == RaftLog.UNKNOWN_TERM;
     }
 
-    /** Returns the violation of a member that does not follow, although it and the leader reach each other, or null. */
+    /** Returns a violation if a member is connected to the leader but lags behind, otherwise null. */
     private static Violation straggler(Cluster cluster, int leader, RaftView led) {
         Set<String> members = led.members();
         for (int node = 0; node < cluster.size(); node++) {

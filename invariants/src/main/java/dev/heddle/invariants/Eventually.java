@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.function.Supplier;
 
 /**
- * A scenario's own property that must hold at the fair end of an execution.
+ * A liveness property, which must hold at the fair end of an execution.
  *
  * <p>To avoid false alarms, executions are judged only if all nodes were started before the first command: a message to
  * a node that was never started is lost without a fault. A minimized schedule may not start every node.

@@ -8,8 +8,8 @@ import dev.heddle.harness.invariant.Violation;
 /**
  * No changed message: a message and the objects in it do not change between sending and delivery.
  *
- * <p>A message that does change shares mutable state, such as a list that its sender continues to use. One actor then
- * changes another's data, from another thread, and only as long as both run in one process.
+ * <p>A message that does change shares mutable state, such as a list that its sender continues to use. This is a data
+ * race, and behaves differently once the actors run in separate processes.
  *
  * <p>There are no false alarms: messages that an actor sends to itself and messages that the network duplicated are
  * not judged, and values computed on first use, such as a hash, do not count as changes.

@@ -7,8 +7,8 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
 /**
- * No message is dropped for one given reason. Dead letters and unhandled messages count until the first fault of an
- * execution, because messages to a crashed node may be lost in a correct system.
+ * Checks that no message is lost for the given reason. Dead letters and unhandled messages count only until the first
+ * fault, because a correct system may lose messages to a crashed node.
  */
 record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
     @Override

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * No progress: a system without faults that runs fairly leaves a client waiting.
+ * Detects a client that still waits for an answer after the system has run fairly and without faults.
  *
  * <p>Checked only at the fair end of an execution. If the scenario has a probe, at least one of the probes sent must be
  * answered as promised. Without a probe, every command must be answered, provided that no fault has happened since the

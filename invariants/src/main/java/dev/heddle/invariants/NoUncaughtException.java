@@ -92,9 +92,8 @@ final class NoUncaughtException implements Invariant {
     }
 
     /**
-     * Returns the top frame in the application as class and method, or null. Frames below the engine are not the
-     * application's, nor are those below the initializer of a library's class: whichever code happens to need the class
-     * first runs it.
+     * Returns the top application frame as class and method, or null. The search stops at the engine and at a library's
+     * class initializer, whose caller is whichever code happened to need the class first.
      */
     private static String topFrame(Throwable thrown) {
         for (StackTraceElement frame : thrown.getStackTrace()) {

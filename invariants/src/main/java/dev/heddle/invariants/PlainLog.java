@@ -31,7 +31,6 @@ public record PlainLog(long firstIndex, long termBefore, List<Entry> entries) im
         this(firstIndex, UNKNOWN_TERM, entries);
     }
 
-    /** Returns an empty log. */
     public static PlainLog empty() {
         return new PlainLog(1, List.of());
     }

@@ -3,7 +3,7 @@ package dev.heddle.invariants;
 import dev.heddle.harness.schedule.StableText;
 import java.util.regex.Pattern;
 
-/** Formats foreign text for reports: one line of bounded length that is the same in every run. */
+/** Formats the application's text for reports: one line of bounded length that is the same in every run. */
 final class Text {
     private static final int MAX_LENGTH = 200;
     private static final Pattern BREAKS = Pattern.compile("\\s*\\R\\s*");

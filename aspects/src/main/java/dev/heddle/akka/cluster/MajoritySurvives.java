@@ -8,15 +8,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Forbids that the split-brain resolver removes a node of a healthy majority. The strategy {@code keep-majority}
- * promises this.
+ * Checks that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority} promises.
  *
  * <p>A majority is healthy if none of its nodes has ever failed, all links between them have always worked, and each
  * other node was always reached by all of them or by none. The resolver may remove nodes that only some others reach.
  * It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
  */
 record MajoritySurvives(String id) implements Invariant {
-    /** The decision to give up, because faults followed each other without a pause. */
+    /** The resolver's decision to remove all nodes of an unstable cluster. */
     private static final String UNSTABLE = "DownAll";
 
     @Override
@@ -32,7 +31,7 @@ record MajoritySurvives(String id) implements Invariant {
 
     private final class Watch implements Monitor {
         private Watched[] nodes = {};
-        /** True for two nodes that were once cut off from each other, or of which only one reached a third node. */
+        /** True for two nodes that were ever cut off from each other, or differed in reaching a third node. */
         private boolean[][] apart;
 
         @Override
@@ -75,7 +74,7 @@ record MajoritySurvives(String id) implements Invariant {
             return a != b && !(cluster.connected(a, b) && cluster.connected(b, a));
         }
 
-        /** Judges a node's removal of members by the faults until then. */
+        /** Checks a downing decision against the faults so far. */
         private Violation judge(Cluster cluster, int by, DowningDecision removal) {
             List<Integer> group = IntStream.range(0, nodes.length)
                     .filter(node -> !nodes[node].failed && !apart[by][node])

@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
 /**
- * Forbids that two nodes run the same singleton or entity at a time.
+ * Checks that no two nodes run the same singleton or entity at the same time.
  *
  * @param prefix the beginning of the names that are compared
  */

@@ -65,7 +65,7 @@ public final class SimulatedTransport extends RemoteTransport {
     @Override
     public void send(Object message, ActorRef sender, RemoteActorRef recipient) {
         SimulatedTransport to = wire.at(recipient.path().address());
-        // Selections pass a quarantine, because they may find a new incarnation.
+        // Actor selections bypass the quarantine, because they may reach a new incarnation.
         boolean selection = message instanceof ActorSelectionMessage;
         if (closed || to == null || !selection && quarantined.contains(to.uid) || isSuperfluous(message)) {
             return;
@@ -78,7 +78,7 @@ public final class SimulatedTransport extends RemoteTransport {
             wire.send(to, content, message instanceof SystemMessage,
                     there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
         } catch (Exception e) {
-            // Akka names only the outermost class, such as ShardingEnvelope.
+            // Report the root cause: Akka's exception names only the wrapper, such as ShardingEnvelope.
             Throwable cause = e;
             while (cause.getCause() != null) {
                 cause = cause.getCause();
@@ -87,7 +87,7 @@ public final class SimulatedTransport extends RemoteTransport {
         }
     }
 
-    /** Returns true for a notice that an actor has stopped because its node leaves; the cluster itself tells that. */
+    /** Returns true for a death watch notification from a leaving node. The cluster reports those deaths itself. */
     private boolean isSuperfluous(Object message) {
         return message instanceof DeathWatchNotification notice && !notice.addressTerminated()
                 && leaving;
@@ -135,7 +135,7 @@ public final class SimulatedTransport extends RemoteTransport {
      * Refuses all further messages of an incarnation. Ignores nodes that have not been heard of, or have been replaced
      * by a new incarnation, as Artery does.
      *
-     * @param harmless true if the node has left in good order, and need not be told
+     * @param harmless true if the node has left gracefully, and need not be told
      */
     public void quarantine(Address address, Option<Object> incarnation, String reason, boolean harmless) {
         if (!incarnation.isDefined() || !incarnation.get().equals(peers.get(address))
@@ -154,7 +154,7 @@ public final class SimulatedTransport extends RemoteTransport {
         }
     }
 
-    /** Returns the data that a store of this node keeps over crashes, by its key. */
+    /** Returns the entries of a durable store of this node. They survive crashes. */
     Map<String, SerializedMessage> durableData(String store) {
         return wire.durableData(store);
     }

@@ -14,15 +14,15 @@ public interface Wire {
     SimulatedTransport at(Address address);
 
     /**
-     * Sends something to another node.
+     * Sends a message to another node.
      *
-     * @param message the object that names it in traces
+     * @param message the message to show in traces
      * @param lossless true if the network must deliver it, unless the receiver crashes
      * @param arrives called with the receiver's transport when it arrives
      */
     void send(SimulatedTransport to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives);
 
-    /** Returns the data that a store of this node keeps over crashes, by its key. */
+    /** Returns the entries of a durable store of this node. They survive crashes. */
     Map<String, SerializedMessage> durableData(String store);
 
     /** Runs the delivery of a message to an actor. */

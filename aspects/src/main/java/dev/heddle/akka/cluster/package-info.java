@@ -1,2 +1,2 @@
-/** The connections between the nodes of a cluster, which are actor systems of their own. */
+/** Support for Akka Cluster: the simulated transport, node views and invariants. */
 package dev.heddle.akka.cluster;

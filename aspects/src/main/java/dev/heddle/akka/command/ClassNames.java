@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The names of classes in commands: simple names if they are found, otherwise full names. */
+/** The names of classes in commands. A simple name is used if it resolves to the right class. */
 final class ClassNames {
     /** The maximum number of cached names. Strings can look like class names, so their number has no limit. */
     private static final int MAX_CACHED = 10_000;
 
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
     private final List<String> commands;
-    /** The packages and enclosing classes in which other classes are found. */
+    /** The packages and enclosing classes that are searched for simple names. */
     private final Set<String> prefixes = new LinkedHashSet<>();
     private final ClassLoader loader;
     private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
@@ -70,7 +70,7 @@ final class ClassNames {
         });
     }
 
-    /** Returns the class of a name, or null. */
+    /** Returns the class with this name, or null. */
     Class<?> find(String name) {
         Class<?> type = known.get(name);
         if (type != null || !isClassName(name)) {

@@ -70,7 +70,7 @@ final class CommandReader {
         return address == null ? null : client.apply(address);
     }
 
-    /** Returns a constant of an enum. Those of Scala 3 are fields of the companion object. */
+    /** Returns an enum constant. Scala 3 keeps enum constants in the companion object. */
     private static Object constant(Expression text, Class<?> type, String name) {
         Object constant = ClassNames.constant(type, name);
         Class<?> companion = constant == null ? ClassNames.load(type.getName() + "$", type.getClassLoader()) : null;

@@ -13,16 +13,16 @@ import java.util.function.Function;
  * Place{item=2}}. All three forms are read for any class, with or without the names of the fields. References to actors
  * are written {@code client}.
  *
- * <p>Sets and maps without an order are written sorted. So that a replay sends the same command, send the one that
- * {@link #read} returns for the text, not the one that was written.
+ * <p>Sets and maps without an order are written sorted. Always send the result of {@link #read}, not the original
+ * object, so that a replay sends an identical command.
  */
 public final class CommandText {
     private final ClassNames names;
     private final Addresses addresses;
 
     /**
-     * @param known classes that can be written by their simple names, such as those of the scenario's commands. Classes
-     *     beside them, within them and their permitted subclasses are found by their simple names too.
+     * @param known classes that can be written by their simple names, such as those of the scenario's commands. This
+     *     extends to their packages, nested classes and permitted subclasses.
      */
     public CommandText(List<Class<?>> known) {
         names = new ClassNames(known, Values.classes());
@@ -63,7 +63,7 @@ public final class CommandText {
     }
 
     /**
-     * Returns the command of a text.
+     * Parses a command.
      *
      * @param client returns the client's address of a type: {@code akka.actor.ActorRef} or {@code
      *     akka.actor.typed.ActorRef}
@@ -74,7 +74,7 @@ public final class CommandText {
                 : new CommandReader(names, addresses, client).read(Expression.parse(text), Object.class);
     }
 
-    /** Returns true if a text is a string without quotes, because it does not start like any other command. */
+    /** Returns true if the text is an unquoted string, that is, cannot be mistaken for another command. */
     private boolean isPlain(String text) {
         int end = Expression.wordEnd(text, 0);
         String word = text.substring(0, end);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import scala.Product;
 import scala.Tuple2;
 
-/** Writes one command. The name of a value's class is omitted if the declared type tells it. */
+/** Writes one command. Omits class names that follow from the declared type. */
 final class CommandWriter {
     private static final List<Class<?>> ORDERED = List.of(SortedSet.class, LinkedHashSet.class, EnumSet.class,
             SortedMap.class, LinkedHashMap.class, EnumMap.class);

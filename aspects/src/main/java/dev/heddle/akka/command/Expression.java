@@ -26,7 +26,7 @@ record Expression(int column, Expression key, boolean quoted, String word, List<
         return value;
     }
 
-    /** Returns the end of the word at the start of a text. */
+    /** Returns the end index of the word that begins at {@code start}. */
     static int wordEnd(String text, int start) {
         int end = start;
         while (end < text.length() && text.charAt(end) > ' ' && "[](){},=\"".indexOf(text.charAt(end)) < 0) {
@@ -49,7 +49,7 @@ record Expression(int column, Expression key, boolean quoted, String word, List<
         return new IllegalArgumentException("column " + column + ": " + message);
     }
 
-    /** Returns a result, or throws its IllegalArgumentException with the column. */
+    /** Calls the supplier, and adds the column to any {@code IllegalArgumentException}. */
     <T> T locate(Supplier<T> result) {
         try {
             return result.get();

@@ -122,7 +122,7 @@ final class ObjectShape {
                 method -> method.getName().equals(name) && Arrays.equals(method.getParameterTypes(), parameters));
     }
 
-    /** Returns the constructor whose parameters are the first fields. The others of a case class are computed. */
+    /** Returns the constructor whose parameters match the leading fields, or null. Later fields are derived. */
     private static Constructor<?> primaryConstructor(Class<?> type, List<Field> fields) {
         Class<?>[] types = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
         return Stream.of(type.getDeclaredConstructors())

@@ -165,7 +165,7 @@ final class Values {
         return COLLECTIONS.stream().filter(declared::isAssignableFrom).findFirst().orElse(declared);
     }
 
-    /** Returns the class whose name tells the kind of a collection, or null if the declared class does. */
+    /** Returns the class name to write before a collection, or null if the declared class suffices. */
     static Class<?> named(Object collection, Class<?> declared) {
         if (collection instanceof scala.collection.Iterable) {
             return collection instanceof Vector ? Vector.class

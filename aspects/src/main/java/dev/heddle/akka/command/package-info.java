@@ -1,2 +1,2 @@
-/** Text of the commands that clients send, for schedules: written, edited by people and read back. */
+/** Converts client commands to and from editable text in schedules. */
 package dev.heddle.akka.command;

@@ -3,8 +3,8 @@ package dev.heddle.akka.jdk;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * Replaces Scala's global execution context. Each task runs in the engine whose code submits it. The object has no
- * state, because applications keep it in static fields.
+ * Replaces Scala's global execution context. Tasks go to the calling thread's controller. The object has no state,
+ * because applications keep it in static fields.
  */
 public final class GlobalContext implements ExecutionContextExecutor {
     public static final GlobalContext INSTANCE = new GlobalContext();
@@ -16,7 +16,7 @@ public final class GlobalContext implements ExecutionContextExecutor {
         Stages.defaultExecutor().execute(task);
     }
 
-    /** Like Scala's, it only prints the failure. */
+    /** Prints the failure, as Scala's global context does. */
     @Override
     public void reportFailure(Throwable cause) {
         cause.printStackTrace();

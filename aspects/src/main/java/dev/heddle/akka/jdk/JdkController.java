@@ -22,7 +22,7 @@ public interface JdkController {
      *
      * @param condition becomes true when the call no longer waits
      * @param nanos the virtual time after which the call gives up
-     * @return false if this time is over
+     * @return false if the wait timed out
      */
     boolean runUntil(BooleanSupplier condition, long nanos);
 

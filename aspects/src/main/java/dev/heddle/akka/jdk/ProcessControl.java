@@ -8,7 +8,7 @@ import org.aspectj.lang.JoinPoint;
 public final class ProcessControl {
     private ProcessControl() {}
 
-    /** Refuses a call on a thread. The scenario's own code may make such calls on its own threads. */
+    /** Refuses to interrupt, stop or suspend a thread, unless scenario code does so to another thread. */
     public static void refuse(JoinPoint.StaticPart call, Thread thread) {
         if (thread == Thread.currentThread() || Current.controller() != null) {
             refuse(call);

@@ -51,7 +51,7 @@ public final class Database {
     /**
      * A possible owner of leases.
      *
-     * @param timeoutNanos the time after which a lease that the node no longer renews is free
+     * @param timeoutNanos the time after which an unrenewed lease expires
      */
     record Holder(String owner, String node, long timeoutNanos) {}
 

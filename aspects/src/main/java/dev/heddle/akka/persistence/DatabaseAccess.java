@@ -14,7 +14,7 @@ public interface DatabaseAccess {
     long nowNanos();
 
     /**
-     * Sends a request of the running actor to the database. It arrives as an event of its own, and is lost if the node
+     * Sends a request of the running actor to the database. It arrives as a separate event, and is lost if the node
      * crashes before that.
      *
      * @param text the request in schedules

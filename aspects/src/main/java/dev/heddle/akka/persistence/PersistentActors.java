@@ -12,7 +12,7 @@ import scala.Product;
 public final class PersistentActors {
     private static final String TYPED = "akka.persistence.typed.";
     private static final String RUNNING = "Running$RunningState";
-    /** The field of the state before the events that are being stored. */
+    /** The field that holds the previous state while new events are being persisted. */
     private static final String VISIBLE = "visibleState";
     private static final boolean AVAILABLE = isAvailable();
 
@@ -27,7 +27,7 @@ public final class PersistentActors {
         }
     }
 
-    /** Starts the library in a new actor system. Later, its actors would count as a change made by an execution. */
+    /** Starts Akka Persistence eagerly. Starting it during an execution would prevent reuse of the actor system. */
     public static ActorSystem prepare(ActorSystem system) {
         if (AVAILABLE) {
             Persistence.get(system);

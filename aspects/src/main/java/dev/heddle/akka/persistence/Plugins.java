@@ -34,7 +34,7 @@ public final class Plugins {
         return new SimulatedLease(database, (LeaseSettings) settings);
     }
 
-    /** Returns the key of an actor's data. Files belong to a node, while all nodes share a database. */
+    /** Returns the key of an actor's data. File-based plugins store data per node; other plugins share it. */
     static String key(DatabaseAccess database, Config config, String persistenceId) {
         boolean files = config.getString("class").matches(".*\\.(LeveldbJournal|LocalSnapshotStore)");
         return files ? database.node() + " " + persistenceId : persistenceId;

@@ -112,7 +112,7 @@ final class SimulatedJournal extends AddressRef {
                 event -> new WriteMessageFailure(event, cause, batch.actorInstanceId())));
     }
 
-    /** Creates the first message about a failure. Before Akka 2.6.5, it does not contain the number of writes. */
+    /** Creates a {@code WriteMessagesFailed}, which has no write count before Akka 2.6.5. */
     private static Object failed(Throwable cause, int count) {
         Constructor<?> constructor = WriteMessagesFailed.class.getConstructors()[0];
         try {

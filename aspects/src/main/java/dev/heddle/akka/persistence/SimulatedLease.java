@@ -12,9 +12,9 @@ import scala.concurrent.Promise$;
 import scala.runtime.BoxedUnit;
 
 /**
- * A lease in the simulated database. It behaves like the one of Akka Management in Kubernetes: the owner keeps it until
- * it releases it. If the owner crashes, others can acquire it after {@code heartbeat-timeout}. Requests have no
- * timeout: {@code lease-operation-timeout} is ignored.
+ * A lease in the simulated database. Like Akka's Kubernetes lease, it is held until released. If the owner crashes,
+ * others can acquire it after {@code heartbeat-timeout}. Requests have no timeout: {@code lease-operation-timeout} is
+ * ignored.
  */
 final class SimulatedLease extends Lease {
     private final DatabaseAccess database;

@@ -13,6 +13,5 @@ public interface Answers {
         UNKNOWN
     }
 
-    /** Returns the meaning of an answer. */
     Meaning of(String answer);
 }

@@ -20,7 +20,7 @@ final class Conflict<S> {
     private final List<Operation> culprits = new ArrayList<>();
     private final int answered;
 
-    /** @param operations that are not linearizable */
+    /** @param operations a history that is not linearizable */
     Conflict(Model<S> model, List<Operation> operations, int bound) {
         this.model = model;
         this.bound = bound;

@@ -49,12 +49,12 @@ public final class Linearizability<S> implements Invariant {
         this.repeating = repeating;
     }
 
-    /** Returns the invariant for clients that get only results as answers. */
+    /** Returns the invariant, treating every answer as a result. */
     public static <S> Linearizability<S> of(SequentialSpec<S> spec) {
         return new Linearizability<>(Model.of(spec), answer -> Meaning.RESULT, DEFAULT_BOUND, false);
     }
 
-    /** Returns a copy for clients that also get other answers than results. */
+    /** Returns a copy that classifies answers as results, refusals or unknown outcomes. */
     public Linearizability<S> withAnswers(Answers meanings) {
         return new Linearizability<>(model, meanings, bound, repeating);
     }

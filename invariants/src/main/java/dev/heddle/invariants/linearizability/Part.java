@@ -16,7 +16,7 @@ import java.util.List;
 final class Part<S> {
     /** The maximum number of times that an operation is applied to a state in one attempt to repair the order. */
     private static final int MENDING = 500;
-    /** The number of cached steps, in addition to two for each operation, above which the cache is cleared. */
+    /** The step cache is cleared when it exceeds two entries per operation by this amount. */
     private static final int SPARE = 1 << 12;
 
     private final Model<S> model;

@@ -27,7 +27,7 @@ final class Steps<S> {
     }
 
     private final Model<S> model;
-    /** Equal states are one object. */
+    /** Interns states, so that they can be compared by identity. */
     private final Map<S, State<S>> states = new HashMap<>();
     private int size;
 
