@@ -185,14 +185,14 @@ public final class Advice {
 
     /** Called before an actor system is created, which nodes must not do. */
     public static void makesSystem() {
-        refuseToNodes("made an actor system of its own", "use the one that the node's actors are in");
+        refuseToNodes("created another actor system", "use getContext().getSystem() instead");
     }
 
     /** Called before an actor system terminates. Nodes must not cause that if they share the system. */
     public static void terminatesSystem() {
         refuseToNodes(
                 "ended the actor system, which it shares with the other nodes under test",
-                "stop the node's own actor with getContext().stop(getSelf())");
+                "stop the node's actor with getContext().stop(getSelf())");
         if (connection() instanceof SimulatedTransport transport) {
             transport.beginTermination();
         }

@@ -33,7 +33,7 @@ final class ClusterSystem extends ScenarioSystem {
         super(commands);
         if (!world.simulated() || world.udp()) {
             throw HookError.wrong("the scenario", "is a cluster, which needs simulated time and the"
-                    + " network fifo; remove --timing and --network");
+                    + " fifo network; remove --timing and --network");
         }
         this.definition = definition;
         this.config = config;

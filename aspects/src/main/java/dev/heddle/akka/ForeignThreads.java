@@ -21,7 +21,7 @@ final class ForeignThreads {
     void caught(String what) {
         Thread culprit = Thread.currentThread();
         UncontrolledBehavior uncontrolled = AkkaFailures.uncontrolled(
-                "thread " + culprit.getName() + ", which is not under control, " + what,
+                "thread " + culprit.getName() + ", which Heddle does not control, " + what,
                 "run it on getContext().getDispatcher() instead of a thread pool of your own");
         Throwable engine = new IllegalStateException("stack of the engine's thread " + own.getName() + " at that time");
         engine.setStackTrace(own.getStackTrace());

@@ -21,7 +21,7 @@ final class NoClusterException extends ConfigurationException {
         if (!CauseChain.anyMatch(thrown, cause -> cause instanceof NoClusterException)) {
             return null;
         }
-        return new UncontrolledBehavior(actor + " used Akka Cluster, which this scenario does not have",
+        return new UncontrolledBehavior(actor + " used Akka Cluster, but the scenario is not a cluster",
                 "create the scenario with Scenario.cluster, or find the other nodes with NodeContext.ref",
                 thrown);
     }

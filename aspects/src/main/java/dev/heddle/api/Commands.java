@@ -21,7 +21,7 @@ public interface Commands {
      */
     default Object message(String text) {
         throw new UnsupportedOperationException(
-                "implement Commands.message(text), or message(text, client) for messages with an address to answer");
+                "implement Commands.message(text), or message(text, client) for messages with a reply address");
     }
 
     /**

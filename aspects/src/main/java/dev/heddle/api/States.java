@@ -136,7 +136,7 @@ public final class States {
             return actor;
         }
         throw new IllegalArgumentException(
-                "the state of '" + node.name + "' is a view of its own; read it by of(" + node.name + ")");
+                "the state of '" + node.name + "' is a custom NodeView; read it with of(" + node.name + ")");
     }
 
     private NodeView view(NodeSpec<?, ?> node) {

@@ -73,7 +73,7 @@ final class ClassPath implements AutoCloseable {
     static void requireUsable(Path path) {
         if (!Files.exists(path)) {
             throw new LoadingException("class path: there is no '" + path + "' (in " + Path.of("").toAbsolutePath()
-                    + "); correct the path, or build what it should hold");
+                    + "); correct the path, or build the project first");
         }
         if (!Files.isDirectory(path) && !ClassPathEntry.looksLikeZip(path)) {
             throw new LoadingException("class path: '" + path + "' is neither a folder of classes nor a jar; "

@@ -70,13 +70,13 @@ class BreakingTest {
     @Test
     void aNodeMustNotMakeASystemOfItsOwn() {
         try (Rig rig = Rig.of("Breaking", "terminate").run(Script.start().command("another"))) {
-            assertEquals("n1 made an actor system of its own", rig.uncontrolled());
+            assertEquals("n1 created another actor system", rig.uncontrolled());
         }
     }
 
     private static void foreign(String command, String what) {
         try (Rig rig = Rig.of("Breaking", "foreign").run(Script.start().command(command))) {
-            assertTrue(rig.uncontrolled().startsWith("thread foreign, which is not under control, " + what),
+            assertTrue(rig.uncontrolled().startsWith("thread foreign, which Heddle does not control, " + what),
                     rig.uncontrolled());
             Throwable culprit = ((Outcome.Rejected) rig.outcome()).uncontrolled().culprit();
             assertTrue(Stream.of(culprit.getStackTrace()).anyMatch(f -> f.getClassName().contains("Breaking")));

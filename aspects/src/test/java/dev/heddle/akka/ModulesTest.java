@@ -72,8 +72,8 @@ class ModulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "cluster,  'n1 used Akka Cluster, which this scenario does not have'",
-        "sharding, 'n1 used Akka Cluster, which this scenario does not have'",
+        "cluster,  'n1 used Akka Cluster, but the scenario is not a cluster'",
+        "sharding, 'n1 used Akka Cluster, but the scenario is not a cluster'",
         "sockets,  'n1 used TCP sockets, which Heddle does not simulate'"
     })
     void extensionsThatReachOutsideAreRefusedEachTime(String caseName, String refusal) {

@@ -26,7 +26,7 @@ class WrongUseTest {
             commands for an unknown node | clients send commands to 'other', which is not a node of the scenario; \
             add it to Scenario.of(…)
             a command that cannot be read back | a command cannot be written to schedules: Callback.run: a lambda \
-            cannot be made of its fields; use a record, a case class or a static class
+            cannot be built from its fields; use a record, a case class or a static class
             a command without fields of its own | a command cannot be written to schedules: Object cannot be made of \
             its fields; use a record, a case class or a static class
             a command that throws | a command for counter threw java.lang.IllegalStateException: out of numbers

@@ -52,7 +52,7 @@ final class ObjectShape {
         if (inner || type.isHidden() || type.isAnonymousClass() || Modifier.isAbstract(type.getModifiers())
                 || type.getModule().isNamed() || !fields.stream().allMatch(Field::trySetAccessible)) {
             throw new IllegalArgumentException((type.isHidden() ? "a lambda" : type.getName().replaceFirst(".*\\.", ""))
-                    + " cannot be made of its fields; use a record, a case class or a static class");
+                    + " cannot be built from its fields; use a record, a case class or a static class");
         }
     }
 
@@ -87,7 +87,7 @@ final class ObjectShape {
             return object;
         } catch (Throwable e) {
             StableText.passOn(e);
-            throw new IllegalArgumentException(ClassNames.simpleName(type) + " refuses its values: "
+            throw new IllegalArgumentException(ClassNames.simpleName(type) + " rejected its arguments: "
                     + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()), e);
         }
     }

@@ -91,7 +91,7 @@ public final class HttpServers {
     private Function<HttpRequest, CompletionStage<?>> server(int port) {
         if (port == 0 && servers.size() > 1) {
             throw HookError.wrong("a command for an HTTP server", "names no port, and the application listens on "
-                    + servers.keySet() + "; write one before the path, as in GET :8080/seats/7");
+                    + servers.keySet() + "; put the port before the path, as in GET :8080/seats/7");
         } else if (port != 0 && !servers.containsKey(port)) {
             throw HookError.wrong("a command for an HTTP server",
                     "names the port " + port + ", but the application listens on " + servers.keySet());

@@ -12,7 +12,7 @@ public final class Internals {
             field.setAccessible(true);
             return field.get(object);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("unknown internals of Akka: " + object.getClass() + "." + name, e);
+            throw new IllegalStateException("cannot read Akka's field: " + object.getClass() + "." + name, e);
         }
     }
 }

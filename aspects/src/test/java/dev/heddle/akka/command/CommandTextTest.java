@@ -177,7 +177,7 @@ class CommandTextTest {
         assertInvalid("column 12: expected Integer, but found x", "Place[item=x, \"x\"]");
         assertInvalid("column 7: expected Integer, but found null", "Place[null, \"x\"]");
         assertInvalid("column 10: expected a string in double quotes, but found x", "Place[2, x]");
-        assertInvalid("column 1: Place refuses its values: item must not be negative", "Place[-1, \"x\"]");
+        assertInvalid("column 1: Place rejected its arguments: item must not be negative", "Place[-1, \"x\"]");
         assertInvalid("column 10: the string has no closing quote", "Place[2, \"x]");
         assertInvalid("column 13: expected ',' or ']'", "Place[2, \"x\"");
         assertInvalid("column 14: expected the end of the command, but found 'y'", "Place[2, \"\"] y");
@@ -190,7 +190,7 @@ class CommandTextTest {
 
     @Test
     void commandsThatCouldNotBeReadBack() {
-        String advice = " cannot be made of its fields; use a record, a case class or a static class";
+        String advice = " cannot be built from its fields; use a record, a case class or a static class";
         Runnable lambda = () -> {};
         class Local {
             final int hash = CommandTextTest.this.hashCode();

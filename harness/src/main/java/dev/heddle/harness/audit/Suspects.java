@@ -13,7 +13,7 @@ final class Suspects {
                     + " to System.nanoTime(), currentTimeMillis() or Instant.now() in a class that is woven)";
     static final String RANDOM =
             "random numbers that are not under control: a generator in a static field, in a JDK class or reached"
-                    + " through reflection (make it per actor, in a class that is woven)";
+                    + " through reflection (create one per actor, in a woven class)";
     static final String HASH =
             "an identity hash: Object.hashCode, System.identityHashCode or the default toString in a message"
                     + " (give the class a hashCode and a toString)";

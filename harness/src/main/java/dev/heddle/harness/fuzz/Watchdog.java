@@ -71,7 +71,7 @@ public final class Watchdog {
         where.setStackTrace(thread.getStackTrace());
         return step == OPENING
                 ? new UncontrolledBehavior(
-                        "the target has been opening for " + time,
+                        "the target has been starting for " + time,
                         "make the scenario's method and its constructors return: they loop, or wait"
                                 + " for something that never happens",
                         where)

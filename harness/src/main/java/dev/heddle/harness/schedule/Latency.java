@@ -37,7 +37,7 @@ public record Latency(long leastMicros, long mostMicros, double loss) {
 
     public Latency {
         if (leastMicros < 1 || mostMicros < leastMicros || mostMicros > MAX_MICROS || !(loss >= 0 && loss < 1)) {
-            throw new IllegalArgumentException("a latency must be from 1us to 3600s, the lower one first");
+            throw new IllegalArgumentException("a latency range must be MIN..MAX, within 1us..3600s");
         }
     }
 

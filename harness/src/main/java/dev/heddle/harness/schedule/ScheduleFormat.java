@@ -121,7 +121,7 @@ public final class ScheduleFormat {
                     + event.line() + "'");
         }
         if (!timed && event.atNanos() != Event.UNTIMED) {
-            throw new IllegalArgumentException("an event has a time only under the header 'timing: simulated'");
+            throw new IllegalArgumentException("an event with a time requires the header 'timing: simulated'");
         }
         if (before != null && event.atNanos() < before.atNanos()) {
             throw new IllegalArgumentException("this event is earlier than the one above, at "
@@ -135,7 +135,7 @@ public final class ScheduleFormat {
         }
         if (first.matches(MAGIC + " [0-9]{1,9}")) {
             throw new ScheduleException(
-                    file, 1, "'" + first + "' was written by another version of Heddle; this one reads the versions "
+                    file, 1, "'" + first + "' was written by another version of Heddle; supported versions: "
                             + VERSION + " and " + TIMED_VERSION);
         }
         throw new ScheduleException(
@@ -179,7 +179,7 @@ public final class ScheduleFormat {
             for (int i = 0; i < in.position(); i++) {
                 line += bytes[i] == '\n' ? 1 : 0;
             }
-            throw new ScheduleException(file, line, "not UTF-8 text, so not a schedule");
+            throw new ScheduleException(file, line, "not a schedule: invalid UTF-8");
         }
         return out.flip().toString();
     }

@@ -64,7 +64,7 @@ public final class BlockedReason {
     private static String gone(Channel channel, Envelope envelope) {
         int sent = channel.line.count(envelope.text());
         if (sent >= envelope.occurrence()) {
-            return "it has been delivered or lost before";
+            return "it was already delivered or lost";
         }
         return envelope.from() + " has sent " + (sent == 0 ? "no such message" : "only " + sent + " of these") + " to "
                 + envelope.to() + " so far";

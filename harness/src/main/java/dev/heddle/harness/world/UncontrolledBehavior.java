@@ -39,7 +39,7 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
                 + (first == null ? "" : "; the first exception was " + first.cause());
         return new UncontrolledBehavior(
                 what,
-                "do not stash a message again and again: an actor that restarts handles its stash once more",
+                "do not stash the same message endlessly; note that a restart unstashes all messages",
                 first == null ? new Throwable(what) : first.cause());
     }
 }

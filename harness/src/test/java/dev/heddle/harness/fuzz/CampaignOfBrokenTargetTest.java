@@ -166,7 +166,7 @@ class CampaignOfBrokenTargetTest {
         assertEquals(0, find.schedule().events().size());
         UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Rejected.class, find.outcome()).uncontrolled();
         long seconds = Watchdog.OPENING_LIMIT_NANOS / 1_000_000_000L;
-        assertEquals("the target has been opening for " + seconds + " s", uncontrolled.what());
+        assertEquals("the target has been starting for " + seconds + " s", uncontrolled.what());
         release.countDown();
         hanging.get().join();
     }

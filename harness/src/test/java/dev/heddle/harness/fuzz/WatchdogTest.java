@@ -124,7 +124,7 @@ class WatchdogTest {
     void openingMayTakeLongerAndIsCalledByItsName() {
         step = Watchdog.OPENING;
         assertEquals(3 * LOOKS + 2, hangsAfter(Activity.RUNNING, 1, 1, 4 * LOOKS));
-        assertEquals("the target has been opening for " + 3 * SECONDS + " s", watchdog.look().what());
+        assertEquals("the target has been starting for " + 3 * SECONDS + " s", watchdog.look().what());
     }
 
     @Test

@@ -53,7 +53,7 @@ class ScheduleErrorsTest {
         refused(head + "at 3ms crash n1\n", "8: '3ms' is not a time in seconds, such as 0.003s");
         refused(head + "at 2s crash n1\n", "8: the end of the execution is missing");
         refused(head + "at 2s deliver n1 -> n2 x #1\n", "8: unknown event 'deliver'");
-        refused(HEAD + "\nat 2s crash n1\n", "7: an event has a time only under the header 'timing: simulated'");
+        refused(HEAD + "\nat 2s crash n1\n", "7: an event with a time requires the header 'timing: simulated'");
         refused(HEAD + "timing: simulated mars\n\n", "6: timing: the latency 'mars' is neither a profile");
     }
 
@@ -151,7 +151,7 @@ class ScheduleErrorsTest {
         Path file = Files.write(folder.resolve("a.schedule"), bytes.toByteArray());
         String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
-        assertEquals(file + ":8: not UTF-8 text, so not a schedule", message);
+        assertEquals(file + ":8: not a schedule: invalid UTF-8", message);
     }
 
     @Test
@@ -159,7 +159,7 @@ class ScheduleErrorsTest {
         Path file = Files.write(folder.resolve("a.schedule"), new byte[] {'h', '\n', (byte) 0xe6, (byte) 0xbc});
         String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
-        assertEquals(file + ":2: not UTF-8 text, so not a schedule", message);
+        assertEquals(file + ":2: not a schedule: invalid UTF-8", message);
     }
 
     @Test

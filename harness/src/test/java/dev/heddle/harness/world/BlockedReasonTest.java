@@ -36,7 +36,7 @@ class BlockedReasonTest {
         "deliver n1 -> n2 b #1      | it waits behind: deliver n1 -> n2 a #1",
         "deliver n1 -> n2 a #2      | n1 has sent only 1 of these to n2 so far",
         "deliver n1 -> n2 c #1      | n1 has sent no such message to n2 so far",
-        "deliver n1 -> n2 gone #1   | it has been delivered or lost before",
+        "deliver n1 -> n2 gone #1   | it was already delivered or lost",
         "drop n1/a -> n1 x #1       | it does not cross the network",
         "throw n2 during deliver n1 -> n2 b #1 | it waits behind: deliver n1 -> n2 a #1",
         "fire n1 t #1               | n1 has no such timer pending",

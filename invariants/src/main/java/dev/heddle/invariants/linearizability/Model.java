@@ -24,7 +24,7 @@ record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
         S after = spec.step(state, command, answer);
         if (after != null && reads.test(command) && !after.equals(state)) {
             throw HookError.wrong("Linearizability.withReads", "takes '" + command
-                    + "' for a read, but by the specification it changes " + state + " to " + after);
+                    + "' for a read, but in the model it changes " + state + " to " + after);
         }
         return after;
     }

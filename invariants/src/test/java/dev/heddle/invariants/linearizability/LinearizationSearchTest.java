@@ -218,7 +218,7 @@ class LinearizationSearchTest {
         LinearizationSearch<String> search = new LinearizationSearch<>(model, List.of(put(0, 1, "a")), BOUND);
         HookError error = assertThrows(HookError.class, search::run);
         assertEquals("Linearizability.withReads takes 'put k a' for a read,"
-                + " but by the specification it changes none to a", error.getMessage());
+                + " but in the model it changes none to a", error.getMessage());
     }
 
     @Test
