@@ -11,11 +11,6 @@ final class Endpoints {
         byName.clear();
     }
 
-    /** Returns the endpoint with a name, or null. */
-    Endpoint get(String name) {
-        return byName.get(name);
-    }
-
     /** Returns the endpoint with a name. Creates it on the node if it does not exist. */
     Endpoint getOrAdd(String name, Node node) {
         Endpoint known = byName.get(name);

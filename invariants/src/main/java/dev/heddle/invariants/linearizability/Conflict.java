@@ -38,11 +38,6 @@ final class Conflict<S> {
         }
     }
 
-    /** Returns the operations that contradict each other, in the order of their invocation. */
-    List<Operation> culprits() {
-        return List.copyOf(culprits);
-    }
-
     /** Returns one line with the operations and their start and end times, which only show the order of events. */
     @Override
     public String toString() {
