@@ -27,7 +27,7 @@ public final class Definition {
     final List<Invariant> invariants = new ArrayList<>();
     final List<Invariant> optionalInvariants = new ArrayList<>();
     final Map<String, Double> weights = new TreeMap<>();
-    /** Null unless the nodes are actor systems of their own. */
+    /** The start-up code of a cluster node, or null if the scenario is not a cluster. */
     Supplier<Object> application;
     int clients = DEFAULT_CLIENTS;
     Set<FaultKind> tolerates = Set.of();

@@ -47,7 +47,7 @@ final class Notebook {
         }
 
         private void write(Write write) {
-            disk.append(write.note());
+            disk.write(write.note());
             if (!syncsLate) {
                 disk.sync();
             }

@@ -70,7 +70,7 @@ final class CommandReader {
         return address == null ? null : client.apply(address);
     }
 
-    /** Returns a constant of an enum. Those of Scala 3 are fields of the companion object. */
+    /** Returns an enum constant. Scala 3 keeps enum constants in the companion object. */
     private static Object constant(Expression text, Class<?> type, String name) {
         Object constant = ClassNames.constant(type, name);
         Class<?> companion = constant == null ? ClassNames.load(type.getName() + "$", type.getClassLoader()) : null;
@@ -114,7 +114,7 @@ final class CommandReader {
         try {
             return Values.collect(type, elements);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw text.error("a " + type.getSimpleName() + " cannot be made of these elements");
+            throw text.error("a " + type.getSimpleName() + " cannot be built from these elements");
         }
     }
 

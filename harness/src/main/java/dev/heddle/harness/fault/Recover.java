@@ -28,7 +28,6 @@ public record Recover(String node) implements NodeAction {
             return node.reserved() ? null : new Recover(node.name());
         }
     };
-    /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
                     "recover",
                     List.of(new Verb("recover n1", (form, rest) -> new Recover(form.name(rest)))),

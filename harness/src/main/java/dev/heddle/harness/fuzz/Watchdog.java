@@ -31,7 +31,7 @@ public final class Watchdog {
     private long spentNanos;
 
     /**
-     * Watches some work from now on.
+     * Creates a watchdog.
      *
      * @param first the thread that the work begins in; an execution may go on in others
      * @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens
@@ -71,7 +71,7 @@ public final class Watchdog {
         where.setStackTrace(thread.getStackTrace());
         return step == OPENING
                 ? new UncontrolledBehavior(
-                        "the target has been opening for " + time,
+                        "the target has been starting for " + time,
                         "make the scenario's method and its constructors return: they loop, or wait"
                                 + " for something that never happens",
                         where)

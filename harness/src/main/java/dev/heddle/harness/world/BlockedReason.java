@@ -3,7 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.schedule.Event.Envelope;
 import java.util.List;
 
-/** Explains why an event is not possible, as a clause for people. */
+/** Explains why an event is not possible, for error messages. */
 public final class BlockedReason {
     private BlockedReason() {}
 
@@ -64,7 +64,7 @@ public final class BlockedReason {
     private static String gone(Channel channel, Envelope envelope) {
         int sent = channel.line.count(envelope.text());
         if (sent >= envelope.occurrence()) {
-            return "it has been delivered or lost before";
+            return "it was already delivered or lost";
         }
         return envelope.from() + " has sent " + (sent == 0 ? "no such message" : "only " + sent + " of these") + " to "
                 + envelope.to() + " so far";

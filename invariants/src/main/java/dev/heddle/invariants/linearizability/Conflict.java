@@ -20,7 +20,7 @@ final class Conflict<S> {
     private final List<Operation> culprits = new ArrayList<>();
     private final int answered;
 
-    /** @param operations that are not linearizable */
+    /** @param operations a history that is not linearizable */
     Conflict(Model<S> model, List<Operation> operations, int bound) {
         this.model = model;
         this.bound = bound;
@@ -36,11 +36,6 @@ final class Conflict<S> {
                 }
             }
         }
-    }
-
-    /** Returns the operations that contradict each other, in the order of their invocation. */
-    List<Operation> culprits() {
-        return List.copyOf(culprits);
     }
 
     /** Returns one line with the operations and their start and end times, which only show the order of events. */
