@@ -1,7 +1,5 @@
 package dev.heddle.raft;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -12,37 +10,42 @@ public final class WordList implements StateMachine {
 
     private static final String APPEND = "append ";
 
-    private final List<String> words = new ArrayList<>();
+    /** The words in the format of snapshots, which are taken far more often than the words are read. */
+    private String text = "";
+    private int count;
 
     @Override
     public String apply(long index, String command) {
         if (!command.startsWith(APPEND)) {
             return "unknown command";
         }
-        words.add(command.substring(APPEND.length()));
-        return Integer.toString(words.size());
+        StringBuilder line = new StringBuilder();
+        SnapshotText.add(line, command.substring(APPEND.length()));
+        text += line;
+        return Integer.toString(++count);
     }
 
     @Override
     public String query(String query) {
-        return query.equals("read") ? words.toString() : "unknown query";
+        return query.equals("read") ? words().toString() : "unknown query";
     }
 
     @Override
     public String snapshot() {
-        StringBuilder text = new StringBuilder();
-        words.forEach(word -> SnapshotText.add(text, word));
-        return text.toString();
+        return text;
     }
 
     @Override
     public void restore(String data) {
-        words.clear();
-        words.addAll(SnapshotText.split(data));
+        text = data.substring(0, data.lastIndexOf('\n') + 1);
+        count = 0;
+        for (int i = 0; i < text.length(); i++) {
+            count += text.charAt(i) == '\n' ? 1 : 0;
+        }
     }
 
-    /** Returns a live view of the words. */
+    /** Returns the words. */
     public List<String> words() {
-        return Collections.unmodifiableList(words);
+        return SnapshotText.split(text);
     }
 }

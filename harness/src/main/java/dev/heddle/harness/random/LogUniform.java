@@ -13,6 +13,11 @@ public final class LogUniform {
     }
 
     public double next(Rng rng) {
-        return low * StrictMath.exp(rng.nextDouble() * logOfRatio);
+        return quantile(rng.nextDouble());
+    }
+
+    /** Returns the number below which a share of the distribution lies, from 0 to 1. */
+    public double quantile(double share) {
+        return low * StrictMath.exp(share * logOfRatio);
     }
 }

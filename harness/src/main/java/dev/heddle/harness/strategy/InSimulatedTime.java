@@ -83,14 +83,26 @@ public final class InSimulatedTime implements Strategy {
         } else if (action instanceof ScaleOut.Reserve) {
             return new At.Intervention(0, action);
         }
-        long pause = (long) pauses.next(rng);
-        long from = next != null && rng.chance(BEFORE_EVENT)
-                ? Math.max(earliestNanos, due - (long) NANOS_BEFORE_EVENT.next(rng))
+        return timed(action, next, due);
+    }
+
+    /** Gives an action a time before the next event, and draws the distance to the following intervention. */
+    private Action timed(Action action, Action next, long dueNanos) {
+        double pauseShare = rng.nextDouble();
+        boolean beforeEvent = next != null && rng.chance(BEFORE_EVENT);
+        double leadShare = beforeEvent ? rng.nextDouble() : 0;
+        boolean timePasses = !rng.chance(byEvents);
+        events = timePasses ? 0 : (int) distances.next(rng);
+        if (action == next && !timePasses) {
+            // The most frequent case needs no time, which is expensive to compute.
+            return action;
+        }
+        long pause = (long) pauses.quantile(pauseShare);
+        long from = beforeEvent
+                ? Math.max(earliestNanos, dueNanos - (long) NANOS_BEFORE_EVENT.quantile(leadShare))
                 : earliestNanos;
-        long now = SimulatedTime.roundest(from, Math.min(due, from + pause));
-        boolean passes = !rng.chance(byEvents);
-        events = passes ? 0 : (int) distances.next(rng);
-        earliestNanos = passes ? now + pause : now;
+        long now = SimulatedTime.roundest(from, Math.min(dueNanos, from + pause));
+        earliestNanos = timePasses ? now + pause : now;
         return action == next ? action : new At.Intervention(now - World.EPOCH_NANOS, action);
     }
 

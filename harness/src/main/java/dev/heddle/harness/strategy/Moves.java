@@ -19,7 +19,7 @@ final class Moves {
     static final Move DELIVER = new Move("deliver", 1, 1) {
         @Override
         public int count(World world) {
-            return world.simulated() ? 0 : world.udp() ? world.network().messageCount() : world.channelCount();
+            return world.udp() ? world.network().messageCount() : world.channelCount();
         }
 
         @Override
@@ -30,7 +30,7 @@ final class Moves {
     static final Move TIMER = new Move("timer", 0.02, 0.5) {
         @Override
         public int count(World world) {
-            return world.simulated() ? 0 : world.timerCount();
+            return world.timerCount();
         }
 
         @Override
@@ -46,7 +46,7 @@ final class Moves {
     static final Move EXPIRED = new Move("expired", 1, 1) {
         @Override
         public int count(World world) {
-            return world.simulated() ? 0 : world.expired().size();
+            return world.expired().size();
         }
 
         @Override
@@ -58,7 +58,7 @@ final class Moves {
     static final Move TASK = new Move("task", 0.3, 3) {
         @Override
         public int count(World world) {
-            return world.simulated() ? 0 : world.tasks().size();
+            return world.tasks().size();
         }
 
         @Override
@@ -70,7 +70,7 @@ final class Moves {
     static final Move NEXT = new Move("next", 0.01, 1) {
         @Override
         public int count(World world) {
-            return world.simulated() && world.time().next() != null ? 1 : 0;
+            return world.time().next() != null ? 1 : 0;
         }
 
         @Override
@@ -83,6 +83,11 @@ final class Moves {
     static final List<Move> ORDER = List.of(DELIVER, TIMER, EXPIRED, TASK);
 
     private Moves() {}
+
+    /** Returns false for the moves of the other model of time. */
+    static boolean exists(Move move, World world) {
+        return world.simulated() ? !ORDER.contains(move) : move != NEXT;
+    }
 
     /** Returns the names of all moves, those of faults last. */
     static List<String> names() {

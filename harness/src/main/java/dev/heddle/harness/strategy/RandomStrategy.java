@@ -10,7 +10,7 @@ import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Chooses actions at random: starts every node, then draws a {@link Move} by its weight. A {@link DeliveryPolicy}
@@ -20,40 +20,26 @@ final class RandomStrategy implements Strategy {
     private final Rng rng;
     private final DeliveryPolicy order;
     /** The moves that are possible in this execution. */
-    private final Move[] moves;
-    private final boolean[] faults;
-    private final double[] weights;
-    private final double[] chances;
+    private Mix.Weighted[] moves;
+    /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
+    private double[] chances;
     /** The actions that follow at the same moment. */
     private final Deque<Action> atOnce = new ArrayDeque<>();
-    private boolean begun;
     private int booted;
 
     RandomStrategy(FuzzSettings settings, Rng rng, DeliveryPolicies.Kind kind) {
         this.rng = rng;
         CommandMove commands = new CommandMove(settings.workload(), settings.clients());
-        List<Mix.Weighted> mix = Mix.draw(rng, commands, settings).moves();
+        moves = Mix.draw(rng, commands, settings).moves().toArray(Mix.Weighted[]::new);
         commands.allow(settings.commands() >= 0 ? settings.commands() : rng.nextInt(FuzzSettings.MAX_COMMANDS + 1));
-        moves = new Move[mix.size()];
-        faults = new boolean[mix.size()];
-        weights = new double[mix.size()];
-        chances = new double[mix.size()];
-        for (int i = 0; i < moves.length; i++) {
-            moves[i] = mix.get(i).move();
-            faults[i] = mix.get(i).fault();
-            weights[i] = mix.get(i).weight();
-        }
         order = kind.inExecution().apply(rng);
     }
 
     @Override
     public Action choose(World world) {
-        if (!begun && world.deliveries() == 0) {
-            for (Move move : moves) {
-                atOnce.addAll(move.beforeBoot(world, rng));
-            }
+        if (chances == null) {
+            begin(world);
         }
-        begun = true;
         if (atOnce()) {
             return atOnce.remove();
         }
@@ -67,7 +53,7 @@ final class RandomStrategy implements Strategy {
         weigh(world);
         int drawn = draw();
         while (drawn >= 0 && action == null) {
-            Move move = moves[drawn];
+            Move move = moves[drawn].move();
             action = move.at(world, place(move, world), rng);
             if (action == null) {
                 // The action is not possible after all, so another move is drawn.
@@ -85,6 +71,15 @@ final class RandomStrategy implements Strategy {
         return !atOnce.isEmpty();
     }
 
+    private void begin(World world) {
+        moves = Stream.of(moves).filter(each -> Moves.exists(each.move(), world)).toArray(Mix.Weighted[]::new);
+        chances = new double[moves.length];
+        // The debugger starts strategies in the middle of an execution.
+        if (world.deliveries() == 0) {
+            Stream.of(moves).forEach(each -> atOnce.addAll(each.move().beforeBoot(world, rng)));
+        }
+    }
+
     private int place(Move move, World world) {
         int count = move.count(world);
         return move == Moves.DELIVER ? order.message(world, count) : rng.nextInt(count);
@@ -93,9 +88,9 @@ final class RandomStrategy implements Strategy {
     private void weigh(World world) {
         boolean busy = false;
         for (int i = 0; i < moves.length; i++) {
-            boolean possible = moves[i].count(world) > 0;
-            chances[i] = possible ? weights[i] : 0;
-            busy |= possible && !faults[i];
+            boolean possible = moves[i].move().count(world) > 0;
+            chances[i] = possible ? moves[i].weight() : 0;
+            busy |= possible && !moves[i].fault();
         }
         if (!busy) {
             calm();
@@ -105,7 +100,7 @@ final class RandomStrategy implements Strategy {
     /** Disables the {@linkplain Move#idle idle} moves for this step. */
     private void calm() {
         for (int i = 0; i < moves.length; i++) {
-            if (moves[i].idle()) {
+            if (moves[i].move().idle()) {
                 chances[i] = 0;
             }
         }

@@ -6,13 +6,12 @@ import java.util.List;
 /** A message from one endpoint to another. The adapter's subclasses hold the contents. */
 public abstract non-sealed class Message extends Pending {
     private final Endpoint from;
-    private final Endpoint to;
     Channel channel;
     int operation = Response.NO_OPERATION;
 
     protected Message(Endpoint from, Endpoint to) {
+        super(to);
         this.from = from;
-        this.to = to;
     }
 
     /** Returns the actor or client that sent the message. */
@@ -22,12 +21,7 @@ public abstract non-sealed class Message extends Pending {
 
     /** Returns the receiving actor. */
     public final Endpoint to() {
-        return to;
-    }
-
-    @Override
-    final Endpoint receiver() {
-        return to;
+        return receiver();
     }
 
     /** Returns the channel on which the message is pending, or null after it was delivered or lost. */
@@ -83,11 +77,11 @@ public abstract non-sealed class Message extends Pending {
 
     /** Returns the message's identity in schedules. */
     public final Event.Envelope envelope() {
-        return new Event.Envelope(from.name(), to.name(), text(), occurrence());
+        return new Event.Envelope(from.name(), to().name(), text(), occurrence());
     }
 
     @Override
     public final String toString() {
-        return from.name() + " -> " + to.name() + " " + text();
+        return from.name() + " -> " + to().name() + " " + text();
     }
 }

@@ -11,6 +11,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The maximum length of a text. Longer ones are cut and end in their length and hash. */
     static final int MAX_TEXT = 100_000;
 
+    private final Endpoint receiver;
     /** The counter that assigns the occurrence, or null before {@link #join}. */
     private OccurrenceCounter line;
     private Pending previousOnLine;
@@ -21,8 +22,13 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The time at which it arrives, in nanoseconds; only in simulated time. */
     long dueNanos;
 
-    /** Returns the receiving endpoint. */
-    abstract Endpoint receiver();
+    Pending(Endpoint receiver) {
+        this.receiver = receiver;
+    }
+
+    final Endpoint receiver() {
+        return receiver;
+    }
 
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {

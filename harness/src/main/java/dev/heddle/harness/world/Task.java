@@ -4,25 +4,18 @@ import dev.heddle.harness.schedule.Event;
 
 /** A task that an actor submitted to its dispatcher, such as the body of a future. */
 public abstract non-sealed class Task extends Pending {
-    private final Endpoint owner;
-
     protected Task(Endpoint owner) {
-        this.owner = owner;
+        super(owner);
     }
 
     /** Returns the actor that submitted the task. */
     public final Endpoint owner() {
-        return owner;
+        return receiver();
     }
 
     /** Returns true if the task delivers the answer of an external service, which may fail. */
     public boolean isServiceExchange() {
         return false;
-    }
-
-    @Override
-    final Endpoint receiver() {
-        return owner;
     }
 
     @Override
@@ -32,6 +25,6 @@ public abstract non-sealed class Task extends Pending {
 
     @Override
     public final Event toEvent() {
-        return new Run(owner.name(), text(), occurrence());
+        return new Run(owner().name(), text(), occurrence());
     }
 }

@@ -4,19 +4,18 @@ import dev.heddle.harness.schedule.Event;
 
 /** An armed timer of an actor. The adapter arms a periodic timer again each time it fires. */
 public abstract non-sealed class Timer extends Pending {
-    private final Endpoint owner;
     private final long deadlineNanos;
     int index = -1;
 
     /** @param deadlineNanos the virtual time at which it is due */
     protected Timer(Endpoint owner, long deadlineNanos) {
-        this.owner = owner;
+        super(owner);
         this.deadlineNanos = StepContext.bounded(deadlineNanos);
     }
 
     /** Returns the actor that armed the timer. */
     public final Endpoint owner() {
-        return owner;
+        return receiver();
     }
 
     /** Returns the virtual time at which the timer is due, in nanoseconds. */
@@ -31,12 +30,12 @@ public abstract non-sealed class Timer extends Pending {
 
     /** Returns true if this timer is the actor's {@link Barrier}. */
     final boolean isAwaited() {
-        return owner.barrier != null && owner.barrier.timer() == this;
+        return owner().barrier != null && owner().barrier.timer() == this;
     }
 
     /** Returns true if another timer of the actor has to fire first. */
     final boolean isHeld() {
-        return owner.barrier != null && owner.barrier.timer() != this;
+        return owner().barrier != null && owner().barrier.timer() != this;
     }
 
     /**
@@ -45,8 +44,8 @@ public abstract non-sealed class Timer extends Pending {
      * up first.
      */
     public final boolean mayFire() {
-        Channel own = owner.channelTo(owner);
-        long since = isAwaited() ? owner.barrier.serial() : serial;
+        Channel own = owner().channelTo(owner());
+        long since = isAwaited() ? owner().barrier.serial() : serial;
         return !isHeld() && (own == null || own.size() == 0 || own.get(0).serial >= since);
     }
 
@@ -58,7 +57,7 @@ public abstract non-sealed class Timer extends Pending {
         boolean busy = false;
         if (canWait()) {
             for (int i = 0; i < world.channelCount() && !busy; i++) {
-                busy = world.channel(i).to() == owner;
+                busy = world.channel(i).to() == owner();
             }
         }
         return busy;
@@ -66,7 +65,7 @@ public abstract non-sealed class Timer extends Pending {
 
     /** Returns true if the timer can expire while its message waits behind others. */
     final boolean canWait() {
-        return owner.barrier == null && outlivesCancelling();
+        return owner().barrier == null && outlivesCancelling();
     }
 
     /**
@@ -83,17 +82,12 @@ public abstract non-sealed class Timer extends Pending {
     }
 
     @Override
-    final Endpoint receiver() {
-        return owner;
-    }
-
-    @Override
     public final void applyTo(World world) {
         world.fire(this);
     }
 
     @Override
     public final Event toEvent() {
-        return new Fire(owner.name(), text(), occurrence());
+        return new Fire(owner().name(), text(), occurrence());
     }
 }

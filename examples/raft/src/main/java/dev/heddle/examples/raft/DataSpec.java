@@ -77,7 +77,6 @@ final class DataSpec implements SequentialSpec<DataSpec.State> {
         if (request.startsWith("members ") || request.startsWith("transfer ")) {
             return ADMINISTRATION;
         }
-        String[] words = request.split(" ");
-        return !keys ? "" : words[request.startsWith(Requests.ONCE) ? 2 : 1];
+        return keys ? request.split(" ")[request.startsWith(Requests.ONCE) ? 2 : 1] : "";
     }
 }
