@@ -17,6 +17,7 @@ final class CacheFolder {
     /** The folder to use instead of the platform's, or {@code off}. */
     static final String VARIABLE = "HEDDLE_CACHE";
 
+    private static final String SUFFIX = ".classes";
     private static final long MAX_BYTES = 256L << 20;
 
     private CacheFolder() {}
@@ -55,7 +56,7 @@ final class CacheFolder {
             return null;
         }
         try {
-            Path file = folder.resolve(key + ".classes");
+            Path file = folder.resolve(key + SUFFIX);
             if (Files.exists(file)) {
                 Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis()));
             } else {
@@ -72,7 +73,7 @@ final class CacheFolder {
         record Used(Path file, long lastModifiedMillis, long size) {}
         List<Used> files;
         try (Stream<Path> listed = Files.list(folder)) {
-            files = listed.filter(Files::isRegularFile)
+            files = listed.filter(file -> file.toString().endsWith(SUFFIX))
                     .map(Path::toFile)
                     .map(file -> new Used(file.toPath(), file.lastModified(), file.length()))
                     .sorted(Comparator.comparing(Used::lastModifiedMillis).reversed())

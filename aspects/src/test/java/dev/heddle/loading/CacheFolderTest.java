@@ -46,10 +46,11 @@ class CacheFolderTest {
         Files.setLastModifiedTime(folder.resolve("oldest.classes"), FileTime.fromMillis(1000));
         Files.setLastModifiedTime(folder.resolve("older.classes"), FileTime.fromMillis(2000));
 
+        Files.setLastModifiedTime(Files.writeString(folder.resolve("thesis.txt"), "mine"), FileTime.fromMillis(0));
         CacheFolder.file(folder, "another");
 
         try (Stream<Path> left = Files.list(folder)) {
-            assertEquals(List.of("newest.classes", "older.classes"),
+            assertEquals(List.of("newest.classes", "older.classes", "thesis.txt"),
                     left.map(file -> file.getFileName().toString()).sorted().toList());
         }
     }
