@@ -6,6 +6,7 @@ import akka.actor.TimerSchedulerImpl;
 import dev.heddle.akka.internal.Internals;
 import dev.heddle.akka.persistence.PersistenceMessages;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.schedule.StableText;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.function.Function;
@@ -20,7 +21,6 @@ final class Texts {
     private static final Pattern REFERENCE = Pattern.compile("Actor\\[(akka://[^\\]]*)\\]");
     private static final Pattern PATH = Pattern.compile("(akka://[^/\\s,;()\\[\\]#]*)(/[^\\s,;()\\[\\]#]*)?(#-?\\d+)?");
     private static final Pattern LAMBDA = Pattern.compile("\\$\\$Lambda[$/0-9a-zA-Z]*(@[0-9a-f]+)?");
-    private static final Pattern IDENTITY = Pattern.compile("(?<=[\\w$;\\]\\[)])@[0-9a-f]{1,8}\\b");
     private static final String STATE_TIMEOUT = "akka.actor.FSM$TimeoutMarker";
     private static final String WRAPPER = "akka.actor.Scheduler$$anon$";
     private static final String ASK = "akka.pattern.PromiseActorRef$";
@@ -161,7 +161,7 @@ final class Texts {
         if (result.contains("$$Lambda")) {
             result = LAMBDA.matcher(result).replaceAll(Matcher.quoteReplacement(".lambda"));
         }
-        return result.indexOf('@') < 0 ? result : IDENTITY.matcher(result).replaceAll("");
+        return StableText.of(result);
     }
 
     private String name(String address, String path) {

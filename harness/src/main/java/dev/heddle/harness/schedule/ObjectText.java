@@ -104,7 +104,9 @@ public final class ObjectText {
             texts.add(text.toString());
         }
         Form form = parts.form();
-        if (form.sorted()) {
+        if (isCutArbitrarily(parts)) {
+            texts = List.of(ELLIPSIS);
+        } else if (form.sorted()) {
             texts.sort(null);
         }
         out.append(form.open()).append(String.join(form.separator(), texts)).append(form.close());
@@ -128,7 +130,9 @@ public final class ObjectText {
         path.push(object);
         boolean constant = capture(parts) && type.isFixed();
         path.pop();
-        if (constant) {
+        if (isCutArbitrarily(parts)) {
+            return ELLIPSIS;
+        } else if (constant) {
             return object;
         }
         String own = type.ownText(object);
@@ -144,6 +148,11 @@ public final class ObjectText {
             constant &= parts.values()[i] == value;
         }
         return constant;
+    }
+
+    /** Returns true if the size limit was reached within an unordered collection, at an arbitrary element. */
+    private boolean isCutArbitrarily(Parts parts) {
+        return parts.form().sorted() && objects > MAX_OBJECTS;
     }
 
     private boolean isTooMuch(Object object) {

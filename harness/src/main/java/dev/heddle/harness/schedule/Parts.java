@@ -32,6 +32,10 @@ record Parts(Form form, Object[] values) {
 
     /** Returns the first elements of a collection, followed by a count of the omitted elements. */
     static Parts of(Form form, int size, Iterator<?> elements, Function<Object, Object> shown) {
+        if (form.sorted() && size > MAX_ELEMENTS) {
+            // Each JVM may iterate in another order, and would show other elements.
+            return new Parts(form, new Object[] {"… " + size + " elements"});
+        }
         Object[] values = new Object[Math.min(size, MAX_ELEMENTS + 1)];
         for (int i = 0; i < values.length; i++) {
             values[i] = i == MAX_ELEMENTS ? "… " + (size - MAX_ELEMENTS) + " more" : shown.apply(elements.next());

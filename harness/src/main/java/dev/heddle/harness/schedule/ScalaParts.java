@@ -23,10 +23,10 @@ final class ScalaParts {
      * class.
      */
     static Function<Object, Parts> of(Class<?> type) {
-        if (type.getName().matches(".*(Stream|LazyList|View).*")) {
-            return null; // Their elements may be endless.
-        } else if (isProduct(type)) {
+        if (isProduct(type)) {
             return product(type);
+        } else if (type.getName().matches(".*(Stream|LazyList|View).*")) {
+            return null; // Their elements may be endless.
         }
         return implementing(type, "scala.collection.Iterable") == null ? null : collection(type);
     }

@@ -223,4 +223,27 @@ class ObjectTextTest {
         ObjectText.fields(new Bank(), false, (name, value) -> names.add(name));
         assertEquals(List.of("charged", "paid$"), names);
     }
+
+    @Test
+    void largeSetsHaveTheSameTextInEveryOrder() {
+        for (int size : List.of(60, 200)) {
+            assertEquals(ObjectText.of(inHashOrder(size)), ObjectText.of(inHashOrder(size)));
+            assertFalse(ObjectText.differ(
+                    ObjectText.capture(inHashOrder(size)), ObjectText.capture(inHashOrder(size))));
+        }
+    }
+
+    private static Set<Object> inHashOrder(int size) {
+        Set<Object> arrays = new HashSet<>();
+        for (int i = 0; i < size; i++) {
+            arrays.add(Collections.nCopies(30, new int[] {i}).toArray());
+        }
+        return arrays;
+    }
+
+    @Test
+    void dataWithAnAtSignIsNoIdentityHash() {
+        assertEquals("Put[key@17, ann@abc.org]", StableText.of("Put[key@17, ann@abc.org]"));
+        assertEquals("a.Cart [I a.cart", StableText.of("a.Cart@1f [I@7 a.cart@5e91993f"));
+    }
 }
