@@ -88,6 +88,14 @@ public final class Outside extends Cases {
         SOURCES.put("ThreadLocalRandom.long", () -> ThreadLocalRandom.current().nextLong());
         SOURCES.put("ThreadLocalRandom.double", () -> ThreadLocalRandom.current().nextDouble());
         SOURCES.put("ThreadLocalRandom.gaussian", () -> ThreadLocalRandom.current().nextGaussian());
+        SOURCES.put("ThreadLocalRandom.normal", () -> ThreadLocalRandom.current().nextGaussian(5, 2));
+        SOURCES.put("ThreadLocalRandom.exponential", () -> ThreadLocalRandom.current().nextExponential());
+        SOURCES.put("ThreadLocalRandom.ints", () -> ThreadLocalRandom.current().ints(3, 0, 1_000_000).sum());
+        SOURCES.put("ThreadLocalRandom.shuffle", () -> {
+            List<Integer> list = new ArrayList<>(IntStream.range(0, 100).boxed().toList());
+            Collections.shuffle(list, ThreadLocalRandom.current());
+            return list.hashCode();
+        });
         SOURCES.put("RandomGenerator", () -> RandomGenerator.getDefault().nextInt());
         SOURCES.put("ThreadLocalRandom.bytes", Outside::bytes);
         SOURCES.put("shuffle", Outside::shuffled);
