@@ -14,8 +14,9 @@ import akka.serialization.Serializers;
 record StoredObject(int serializer, String manifest, Object content) {
     static StoredObject serialized(ActorSystem system, Object object) {
         Serializer serializer = serialization(system).findSerializerFor(object);
-        return new StoredObject(
-                serializer.identifier(), Serializers.manifestFor(serializer, object), serializer.toBinary(object));
+        // Unlike Serializer.toBinary, this tells the serializer the actor system, which it needs for actor references.
+        byte[] bytes = serialization(system).serialize(object).get();
+        return new StoredObject(serializer.identifier(), Serializers.manifestFor(serializer, object), bytes);
     }
 
     static StoredObject reference(Object object) {
