@@ -60,4 +60,9 @@ class VerdictsTest {
         String last = lines.get(lines.size() - 1);
         assertTrue(last.startsWith("deliver customer -> till Pay{items=[item "), last);
     }
+
+    @Test
+    void aFailedCallAmongSeveralPendingCallsReplays() {
+        breaks(Checkout.class, "gives-up", 200);
+    }
 }

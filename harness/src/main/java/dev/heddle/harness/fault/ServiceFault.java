@@ -14,20 +14,22 @@ public final class ServiceFault {
     private static final Move MOVE = new Move("service", 0.01, 1) {
         @Override
         public int count(World world) {
-            int count = 0;
-            for (int i = 0; i < world.tasks().size(); i++) {
-                count += world.tasks().get(i).isServiceExchange() ? 1 : 0;
-            }
-            return count;
+            return world.tasks().isEmpty() ? 0 : calls(world).size();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            List<Task> answers = world.tasks().stream().filter(Task::isServiceExchange).toList();
-            return new ThrowFault.Attempt(answers.get(i));
+            return new ThrowFault.Attempt(calls(world).get(i));
         }
     };
     public static final FaultKind KIND = new FaultKind("service", List.of(), List.of(MOVE)).harsh();
 
     private ServiceFault() {}
+
+    /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
+    private static List<Task> calls(World world) {
+        return world.tasks().stream()
+                .filter(task -> task.isServiceExchange() && (!world.simulated() || task == world.time().next()))
+                .toList();
+    }
 }
