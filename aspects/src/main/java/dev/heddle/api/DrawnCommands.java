@@ -115,8 +115,8 @@ final class DrawnCommands implements Commands {
     public boolean sends(String text, String node) {
         String path = receiver(text);
         String command = path.isEmpty() ? text : text.substring(path.length() + 2);
-        Set<CommandSource> known = sources.getOrDefault(shape(command), sources.get(kind(command)));
-        return known == null || known.stream()
+        Set<CommandSource> known = sourcesOf(command);
+        return known.isEmpty() || known.stream()
                 .anyMatch(source -> source.receiver().equals(path) && source.nodes().contains(node));
     }
 
@@ -127,7 +127,18 @@ final class DrawnCommands implements Commands {
 
     @Override
     public String probe(int count) {
-        return probe == null ? null : write(probe.apply(new Draws(new Rng(count), count)));
+        if (probe == null) {
+            return null;
+        }
+        Object message = probe.apply(new Draws(new Rng(count), count));
+        Set<CommandSource> known = sourcesOf(write(message));
+        return write(commands.stream().filter(known::contains).map(CommandSource::receiver).findFirst().orElse(""),
+                message);
+    }
+
+    /** Returns the sources that make commands like this one. */
+    private Set<CommandSource> sourcesOf(String command) {
+        return sources.getOrDefault(shape(command), sources.getOrDefault(kind(command), Set.of()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.Props;
 import dev.heddle.harness.random.Rng;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class DrawnCommandsTest {
@@ -19,7 +20,8 @@ class DrawnCommandsTest {
                 .clientsSend(cart, rng -> "buy " + rng.number(), rng -> "go")
                 .clientsSend(bank, rng -> "go", rng -> "pay")
                 .clientsSend(cart.child("items/first"), rng -> new Add(rng.between(1, 9)))
-                .commands.all();
+                .answersAgain(Duration.ofSeconds(1), rng -> new Add(1))
+                .definition.commands();
     }
 
     /** Minimizing tries other nodes for a command, and must not invent commands that clients never send. */
@@ -49,5 +51,10 @@ class DrawnCommandsTest {
             String command = commands.next(i, rng);
             assertTrue(commands.sends(command, "cart") || commands.sends(command, "bank"), command);
         }
+    }
+
+    @Test
+    void aProbeGoesToTheActorThatGetsSuchCommands() {
+        assertEquals("/items/first Add[item=1]", shop().probe(0));
     }
 }

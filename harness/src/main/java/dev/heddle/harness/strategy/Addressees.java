@@ -3,6 +3,7 @@ package dev.heddle.harness.strategy;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The nodes that clients send commands to. */
 final class Addressees {
@@ -16,9 +17,10 @@ final class Addressees {
         return all.size();
     }
 
-    /** Returns the i-th node, wrapping around after the last. */
-    Node inTurn(int i) {
-        return all.get(i % all.size());
+    /** Returns the i-th suitable node, wrapping around. If no node is suitable, all are. */
+    Node inTurn(int i, Predicate<Node> suitable) {
+        List<Node> some = all.stream().filter(suitable).toList();
+        return some.isEmpty() ? all.get(i % all.size()) : some.get(i % some.size());
     }
 
     /** Returns the number of nodes that are up. */

@@ -105,7 +105,8 @@ public final class FairEndStrategy implements Strategy {
         }
         if (probe != null && probesLeft > 0) {
             probesLeft--;
-            return new Command(Workload.PROBER, probed.inTurn(probes++).name(), probe);
+            Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
+            return new Command(Workload.PROBER, receiver.name(), probe);
         }
         Timer due = world.fairEnd().dueFirst();
         Command query = rounds.before(due == null ? Long.MAX_VALUE : due.deadlineNanos());
