@@ -1,5 +1,6 @@
 package dev.heddle.cases;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.examples.Bundled;
@@ -7,6 +8,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Each application has a bug that every seed must find within a few executions, and that replays. */
@@ -64,5 +66,11 @@ class VerdictsTest {
     @Test
     void aFailedCallAmongSeveralPendingCallsReplays() {
         breaks(Checkout.class, "gives-up", 200);
+    }
+
+    @Test
+    void aFairEndThatReachesItsLimitIsUndecided() {
+        assertEquals(Set.of("no-progress"),
+                Bundled.of(Livelock.class.getName()).campaign(1, 5).tally().undecided().keySet());
     }
 }

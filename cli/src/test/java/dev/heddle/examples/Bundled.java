@@ -192,7 +192,8 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         return new Replayer(target, target.invariants(List.copyOf(ids(target))), header);
     }
 
-    private CampaignResult campaign(long seed, long executions) {
+    /** Runs executions until the first find. */
+    public CampaignResult campaign(long seed, long executions) {
         Target target = target(header.nodes());
         Preferences wants = target.preferences();
         Header h = header;

@@ -53,6 +53,11 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
         return outcome instanceof Outcome.Violated violated ? violated.violation() : null;
     }
 
+    /** Returns true if the execution ran to its end without a violation or uncontrolled behavior. */
+    public boolean passed() {
+        return outcome instanceof Outcome.Passed;
+    }
+
     /** Returns the schedule's events up to a step, without automatic steps. */
     public List<Event> chosen(int upTo) {
         return steps.subList(0, upTo).stream().filter(StepRecord::chosen).map(StepRecord::scheduled).toList();

@@ -139,6 +139,9 @@ final class FuzzMojo extends HeddleMojo {
         String name = "fuzz seed " + seedOfAll
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))
                 + (time == null ? "" : ", " + time);
+        if (json.text("outcome").equals("passed")) {
+            Words.caveats(json).forEach(caveat -> getLog().warn(scenario + ": " + caveat));
+        }
         return switch (json.text("outcome")) {
             case "passed" -> ended(name, json, TestReport.Ending.PASSED, "", "");
             case "violation" -> ended(name, json, TestReport.Ending.FAILED, json.object("violation").text("headline"),
@@ -158,7 +161,7 @@ final class FuzzMojo extends HeddleMojo {
     private String found(String scenario, String seedOfAll, ResultJson json) throws IOException {
         ResultJson found = json.object("found");
         ResultJson minimized = json.object("minimized");
-        boolean small = !minimized.text("schedule").isEmpty();
+        boolean small = Words.isUsable(minimized);
         Path schedule = Path.of(small ? minimized.text("schedule") : found.text("schedule"));
         List<String> lines = new ArrayList<>(Words.found(found, minimized));
         if (small) {

@@ -113,7 +113,7 @@ final class ReplayMojo extends HeddleMojo {
     private TestReport.Case followed(ResultJson strict) throws IOException, MojoExecutionException {
         ResultJson lenient = replayed(List.of(strict.text("schedule")), true).get(0);
         String where = "diverges at event " + strict.object("divergence").text("event");
-        return lenient.has("violation") || lenient.has("rejected")
+        return lenient.has("violation") || lenient.has("rejected") || lenient.text("outcome").equals("error")
                 ? judged(lenient, ", though it " + where)
                 : new TestReport.Case(strict.text("schedule"), 0, TestReport.Ending.SKIPPED,
                         "shows no violation, but no longer replays exactly: it " + where,

@@ -21,11 +21,25 @@ final class Words {
         if (found.text("verified").equals("false")) {
             lines.add("not verified: a replay in a fresh JVM shows no violation, so the actors are not deterministic");
         }
-        if (!minimized.text("schedule").isEmpty()) {
+        if (isUsable(minimized)) {
             lines.add("minimized to " + minimized.text("length")
                     + (minimized.text("oneMinimal").equals("true") ? ", 1-minimal" : "") + ": "
                     + minimized.text("schedule"));
         }
+        return lines;
+    }
+
+    /** Returns true if a schedule was saved and did not fail verification. */
+    static boolean isUsable(ResultJson saved) {
+        return saved.has("schedule") && !saved.text("verified").equals("false");
+    }
+
+    /** Returns one line for each check that a search without a find left out or undecided. */
+    static List<String> caveats(ResultJson result) {
+        List<String> lines = new ArrayList<>();
+        result.texts("unchecked").forEach(clause -> lines.add("not checked: " + clause));
+        result.object("undecided").fields().forEach((id, count) ->
+                lines.add(id + " was undecided in " + count + " of the executions"));
         return lines;
     }
 }

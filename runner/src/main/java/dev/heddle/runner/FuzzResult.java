@@ -2,6 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CampaignResult;
+import dev.heddle.harness.schedule.Quantity;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -26,5 +27,13 @@ public record FuzzResult(
 
     static Optional<SavedFind> primary(List<SavedFind> finds) {
         return finds.stream().min(Comparator.comparing(SavedFind::status));
+    }
+
+    /** Returns one line for each invariant that reached a limit in some executions. */
+    public List<String> undecided() {
+        return campaign.tally().undecided().entrySet().stream()
+                .map(count -> count.getKey() + ": undecided in " + Quantity.of(count.getValue(), "execution")
+                        + " (a search or a fair end reached its limit)")
+                .toList();
     }
 }

@@ -99,7 +99,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     private Unchecked unchecked(Tally tally) {
         List<String> clauses = new ArrayList<>();
         if (tally.executions() == 0) {
-            return new Unchecked(clauses, false);
+            return new Unchecked(List.of("the search ended before its first execution; give it more time"), true);
         }
         if (target.hasOnlyGeneralInvariants()) {
             clauses.add("the scenario has no properties (add one with always, never or eventually)");

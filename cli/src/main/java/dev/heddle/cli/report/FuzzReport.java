@@ -16,6 +16,8 @@ import java.util.Locale;
 /** A campaign's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
 
+    private static final int FEW_EXECUTIONS = 1000;
+
     public Json json() {
         SavedFind primary = result.primary().orElse(null);
         return new Json()
@@ -133,19 +135,19 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         if (interrupted) {
             lines.add("interrupted; what was found so far is saved");
         }
-        if (tally().executions() == 0) {
-            lines.add("nothing was run: the time limit expired before the first execution; increase --time");
-        }
         if (result.finds().isEmpty()) {
             lines.add((interrupted ? "nothing was found: " : "no violation: ") + effort());
+            if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
+                lines.add("this is a short search: some bugs show in only one of "
+                        + Quantity.of(FEW_EXECUTIONS, "execution") + "; raise --time to look for them");
+            }
             if (!result.unchecked().clauses().isEmpty()) {
                 lines.add("not checked: " + String.join("; ", result.unchecked().clauses()));
             }
         } else {
             lines.add(effort());
         }
-        tally().undecided().forEach((id, executions) -> lines.add(
-                id + ": undecided in " + Quantity.of(executions, "execution") + " (search limit reached)"));
+        lines.addAll(result.undecided());
         if (tally().coverage() != null) {
             lines.addAll(coverage().lines());
         }
@@ -218,6 +220,10 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 find.find().execution(), find.find().schedule().length(),
                 find.schedule() == null ? "" : ", saved in " + text(find.schedule().getParent()),
                 confirmed ? ", verified by strict replay in a fresh JVM" : "");
+    }
+
+    private boolean timeWasLimited() {
+        return !interrupted && tally().executions() < result.options().executions();
     }
 
     private String effort() {

@@ -119,7 +119,7 @@ final class ActCommands {
         session.goTo(session.timeline().size());
         view.note(Presentation.steps(session.position() - from - 1) + " followed by rule");
         view.arrived();
-        if (session.timeline().violation() == null) {
+        if (session.timeline().passed()) {
             view.note("the end: no violation");
         }
     }

@@ -109,7 +109,7 @@ final class MoveCommands {
             view.step(session.position());
         }
         say(met);
-        if (met == null && session.timeline().violation() == null && otherwise == session.timeline().size()) {
+        if (met == null && session.timeline().passed() && otherwise == session.timeline().size()) {
             view.note("the end: no violation");
         }
     }

@@ -25,7 +25,6 @@ final class Worker extends Thread {
     private final CampaignOptions options;
     /** Uses the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
-    private volatile List<Invariant> checked = List.of();
     private final Watchdog watchdog;
     private final Coverage coverage = new Coverage();
     private final Heartbeat pulse = new Heartbeat();
@@ -50,7 +49,7 @@ final class Worker extends Thread {
         try {
             Target target = campaign.targets().get();
             settings = options.settings().withWorkload(target.workload());
-            checked = target.invariants(options.invariants());
+            List<Invariant> checked = target.invariants(options.invariants());
             try (Coordinator own = new Coordinator(target, checked, options.run())) {
                 coordinator = own;
                 pulse.of(own);
@@ -142,9 +141,7 @@ final class Worker extends Thread {
 
     /** Returns all counts. Call it after the campaign has ended. */
     Tally tally() {
-        SortedMap<String, Long> undecided = new TreeMap<>();
-        checked.stream().filter(invariant -> invariant.undecided() > 0)
-                .forEach(invariant -> undecided.put(invariant.id(), invariant.undecided()));
+        SortedMap<String, Long> undecided = coordinator == null ? new TreeMap<>() : coordinator.undecided();
         return new Tally(
                 executions, deliveries, commands, answers, undecided,
                 coordinator == null ? null : coordinator.unjudged(), campaign.isCovering() ? coverage : null, 0);

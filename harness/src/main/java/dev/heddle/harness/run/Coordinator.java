@@ -133,6 +133,9 @@ public final class Coordinator implements AutoCloseable {
     /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
     private Outcome ended(Ending ending, long steps, boolean fair) {
         Violation violation = steps % options.checkEvery() == 0 ? null : checkAll();
+        if (world.fairEnd().begun() && !fair) {
+            monitors.cutOff();
+        }
         boolean broken = violation != null;
         if (!broken) {
             violation = monitors.atEnd(fair);
@@ -199,6 +202,11 @@ public final class Coordinator implements AutoCloseable {
     /** Returns the unmet precondition of each invariant that was never checked, by id. Call it between executions. */
     public SortedMap<String, String> unjudged() {
         return monitors.unjudged();
+    }
+
+    /** Returns the number of executions in which an invariant reached a limit, by its id and without zeros. */
+    public SortedMap<String, Long> undecided() {
+        return monitors.undecided();
     }
 
     public RunOptions options() {

@@ -18,6 +18,7 @@ final class Monitors {
     private final List<Invariant> invariants;
     private final World world;
     private final boolean[] judged;
+    private final long[] cutOffs;
     private Monitor[] monitors = {};
     /** The cluster that each monitor reads. */
     private final Cluster[] shown;
@@ -26,6 +27,7 @@ final class Monitors {
         this.invariants = List.copyOf(invariants);
         this.world = world;
         judged = new boolean[invariants.size()];
+        cutOffs = new long[invariants.size()];
         shown = new Cluster[invariants.size()];
     }
 
@@ -63,11 +65,30 @@ final class Monitors {
     boolean await() {
         boolean awaiting = false;
         for (int i = 0; i < monitors.length && !awaiting; i++) {
-            Monitor monitor = monitors[i];
-            Cluster cluster = shown[i];
-            awaiting = ask(i, false, () -> monitor.awaits(cluster));
+            awaiting = awaits(i);
         }
         return awaiting;
+    }
+
+    private boolean awaits(int monitor) {
+        return ask(monitor, false, () -> monitors[monitor].awaits(shown[monitor]));
+    }
+
+    /** Records that a fair end reached its limit of deliveries, which leaves the waiting monitors undecided. */
+    void cutOff() {
+        for (int i = 0; i < monitors.length; i++) {
+            cutOffs[i] += awaits(i) ? 1 : 0;
+        }
+    }
+
+    /** Returns the number of undecided executions by the id of the invariant, without zeros. */
+    SortedMap<String, Long> undecided() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        for (int i = 0; i < cutOffs.length; i++) {
+            counts.merge(invariants.get(i).id(), cutOffs[i] + invariants.get(i).undecided(), Long::sum);
+        }
+        counts.values().removeIf(count -> count == 0);
+        return counts;
     }
 
     /** Returns the queries whose answers the monitors still await. */

@@ -24,6 +24,13 @@ import java.util.Locale;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
 record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements TestCase {
+    private static final RunListener NOTES = new RunListener() {
+        @Override
+        public void note(String message) {
+            System.err.println("heddle: " + message);
+        }
+    };
+
     @Override
     public String name() {
         String count = check.executions() == Long.MAX_VALUE
@@ -39,9 +46,8 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
         MinimizerOptions minimizer =
                 new MinimizerOptions(options.jobs(), MinimizerOptions.DEFAULT_REPLAYS, Long.MAX_VALUE)
                         .lookingAfresh();
-        RunContext context = new RunContext(
-                new RunListener() {}, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
-        RunFiles files = RunFiles.in(folder(), options.header(), note -> {});
+        RunContext context = new RunContext(NOTES, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
+        RunFiles files = RunFiles.in(folder(), options.header(), NOTES::note);
         FuzzResult result = new FuzzRun(context, target, files, new FuzzRun.Plan(options, false, minimizer)).run();
         result.primary().ifPresent(find -> {
             throw failure(find, target);
@@ -50,6 +56,8 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
             throw new UsageException(
                     "this test checked nothing: " + String.join("; ", result.unchecked().clauses()));
         }
+        result.unchecked().clauses().forEach(clause -> NOTES.note("not checked: " + clause));
+        result.undecided().forEach(NOTES::note);
     }
 
     private Error failure(SavedFind find, ResolvedTarget target) {
@@ -60,6 +68,13 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
                     find.error().getMessage() + "; the schedule so far is " + find.schedule(), find.error());
         } else if (find.uncontrolled() != null) {
             return verdict.rejected(find.uncontrolled(), origin, find.schedule());
+        } else if (find.schedule() == null) {
+            return verdict.failure(List.of(find.violation().headline(), "  " + origin), explanation(find, null, target),
+                    List.of("the schedule could not be saved; it was printed to standard error instead"));
+        } else if (!find.replayable() && !find.verification().output().isEmpty()) {
+            return verdict.failure(List.of(find.violation().headline(), "  " + origin),
+                    List.of("The replay of this find failed: " + find.verification().output()),
+                    List.of("the schedule: " + find.schedule()));
         } else if (!find.replayable()) {
             return verdict.failure(
                     List.of(find.violation().headline(), "  " + origin),
