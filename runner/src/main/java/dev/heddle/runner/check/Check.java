@@ -245,7 +245,7 @@ public final class Check {
             return List.of(new PlainErrors(
                     new CorpusCase(String.valueOf(only.getFileName()), only, scenario, loaded, verdict), verdict));
         }
-        Corpus schedules = new Corpus(corpus, scenario.id());
+        Corpus schedules = new Corpus(corpus, scenario);
         List<TestCase> cases = new ArrayList<>();
         schedules.schedules().forEach(schedule ->
                 cases.add(new CorpusCase(schedules.name(schedule), schedule, scenario, loaded, verdict)));

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /**
  * A folder of schedules, possibly of several scenarios.
  *
- * @param scenario the id of the scenario under test
+ * @param scenario the scenario under test
  */
-record Corpus(Path folder, String scenario) {
+record Corpus(Path folder, ScenarioName scenario) {
     private static final String SUFFIX = ".schedule";
 
     /** Returns the schedules that name this scenario or no target, sorted by path. */
@@ -40,7 +40,7 @@ record Corpus(Path folder, String scenario) {
                     .filter(line -> line.startsWith("target:"))
                     .map(line -> line.substring("target:".length()).strip())
                     .toList();
-            return targets.isEmpty() || targets.contains(scenario);
+            return targets.isEmpty() || targets.stream().anyMatch(scenario::isNamedBy);
         } catch (IOException e) {
             throw new UsageException(file + " cannot be read: " + e.getMessage(), e);
         }

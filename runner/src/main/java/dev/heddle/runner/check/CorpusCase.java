@@ -28,7 +28,7 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
     public void run() {
         Schedule schedule = ScheduleFile.read(file.toString()).schedule();
         Header header = schedule.header();
-        if (!header.target().equals(scenario.id())) {
+        if (!scenario.isNamedBy(header.target())) {
             throw new StaleScheduleException(file + " belongs to " + header.target() + ", this test checks "
                     + scenario.id());
         }

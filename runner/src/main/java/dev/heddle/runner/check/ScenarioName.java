@@ -64,6 +64,11 @@ public record ScenarioName(String type, String method) {
         return method.isEmpty() ? type : type + "#" + method;
     }
 
+    /** Returns true if a schedule's target is this scenario. A class with one scenario is named without a method. */
+    boolean isNamedBy(String target) {
+        return target.equals(id()) || target.equals(type) || method.isEmpty() && target.startsWith(type + "#");
+    }
+
     String simpleName() {
         return type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
     }

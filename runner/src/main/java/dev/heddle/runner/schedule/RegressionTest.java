@@ -28,6 +28,9 @@ public record RegressionTest(ScheduleFile file, String testClass, Path corpus) {
         if (!scenario.contains(".")) {
             throw new UsageException(file.name() + " is about the bundled target '" + scenario
                     + "'; a JUnit test needs a scenario class: export a schedule of your own scenario");
+        } else if (scenario.contains("#")) {
+            throw new UsageException("cannot generate a test for the method " + scenario + "; copy " + file.name()
+                    + " to " + corpus + ", where Heddle.check replays it");
         }
         return new RegressionTest(file, scenario.replaceAll("\\$.*", "") + "Test", Path.of(corpus));
     }

@@ -1,0 +1,23 @@
+package dev.heddle.runner.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CorpusTest {
+    @Test
+    void aScheduleMayNameItsScenarioWithOrWithoutTheMethod(@TempDir Path folder) throws IOException {
+        Path plain = Files.writeString(folder.resolve("a.schedule"), "target: Shop");
+        Path full = Files.writeString(folder.resolve("b.schedule"), "target: Shop#sells");
+        Files.writeString(folder.resolve("c.schedule"), "target: Shopper");
+
+        assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "sells")).schedules());
+        assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "")).schedules());
+        assertEquals(List.of(plain), new Corpus(folder, new ScenarioName("Shop", "buys")).schedules());
+    }
+}
