@@ -23,7 +23,8 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
     public Verification verify(Path file, Schedule schedule) {
         FreshJvm.Result result;
         try {
-            result = jvm.run(List.of(), arguments(file));
+            // A single replay ends before the optimizing compiler pays off.
+            result = jvm.run(List.of("-XX:TieredStopAtLevel=1"), arguments(file));
         } catch (IOException e) {
             return unknown(e.getMessage());
         }
