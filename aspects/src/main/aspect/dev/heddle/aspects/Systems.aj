@@ -8,6 +8,10 @@ import akka.actor.LocalActorRefProvider;
 import akka.actor.SupervisorStrategy;
 import com.typesafe.config.Config;
 import dev.heddle.akka.Advice;
+import dev.heddle.akka.jdk.Manifests;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
 import org.aspectj.lang.annotation.SuppressAjWarnings;
 
 /** Advice on the start and the end of an actor system, and on the actors that Akka creates for itself. */
@@ -23,6 +27,12 @@ public aspect Systems {
 
     after(ActorSystemImpl system) returning : execution(* ActorSystemImpl.start()) && this(system) {
         Advice.systemCreated(system);
+    }
+
+    @SuppressAjWarnings("adviceDidNotMatch")
+    InputStream around(URL manifest) throws IOException :
+            call(InputStream URL.openStream()) && target(manifest) && within(akka.util.ManifestInfo) {
+        return Manifests.open(manifest);
     }
 
     /** Coordinated shutdown calls {@code finalTerminate}. */

@@ -49,6 +49,7 @@ final class JoinPoints {
             "akka/remote/RemoteActorRefProvider",
             "akka/remote/RemoteWatcher",
             "akka/remote/RemoteActorRefProvider$Internals",
+            "akka/util/ManifestInfo",
             "org/slf4j/LoggerFactory",
             "scala/compat/Platform$",
             "scala/concurrent/ExecutionContext$",
