@@ -27,8 +27,8 @@ class WrongUseTest {
             add it to Scenario.of(…)
             a command that cannot be read back | a command cannot be written to schedules: Callback.run: a lambda \
             cannot be built from its fields; use a record, a case class or a static class
-            a command without fields of its own | a command cannot be written to schedules: Object cannot be made of \
-            its fields; use a record, a case class or a static class
+            a command without fields of its own | a command cannot be written to schedules: Object cannot be built \
+            from its fields; use a record, a case class or a static class
             a command that throws | a command for counter threw java.lang.IllegalStateException: out of numbers
             a command that is null | a command for counter is null; return a message
             an unknown fault | unknown fault 'crahs'; did you mean crash? (known: crash, recover, partition, sever, \

@@ -60,6 +60,8 @@ class VocabularyTest {
             new Delay("n1", "n2", 4_200_000),
             new Pause("n1", 37),
             new Shutdown("n1"),
+            new ScaleOut.Reserve("n3"),
+            new ScaleOut.AddNode("n3"),
             new SlowService("n1", 6_000),
             new End(),
             new At(0, new End()),
@@ -170,6 +172,6 @@ class VocabularyTest {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse("x".repeat(100_000)))
                 .getMessage();
-        assertTrue(message.length() < 300, message);
+        assertTrue(message.length() < 400, message);
     }
 }

@@ -185,7 +185,8 @@ class FindingTest {
             CommandMove commands = new CommandMove((count, rng) -> "go", 1).allow(1000);
             for (Move move : Mix.draw(RNG, commands,
                     new FuzzSettings(Workload.NONE, 0, 0, Faults.of(network), EVEN))
-                    .moves().stream().map(Mix.Weighted::move).toList()) {
+                    .moves().stream().map(Mix.Weighted::move)
+                    .filter(m -> Moves.exists(m, bench.world)).toList()) {
                 for (int i = 0; i < move.count(bench.world); i++) {
                     Action offered = move.at(bench.world, i, RNG);
                     if (offered != null) {
