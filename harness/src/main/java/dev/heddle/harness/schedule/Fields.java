@@ -7,13 +7,29 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The fields that make up the value of an application's class, those of its superclasses first. */
 final class Fields {
+    private static final ClassValue<Map<Field, String>> OF_APPLICATION = new ClassValue<>() {
+        @Override
+        protected Map<Field, String> computeValue(Class<?> type) {
+            Map<Field, String> names = new LinkedHashMap<>();
+            for (Field field : all(type)) {
+                if (!ObjectType.isInLibrary(field.getDeclaringClass())) {
+                    field.setAccessible(true);
+                    names.put(field, name(field));
+                }
+            }
+            return names;
+        }
+    };
+
     private Fields() {}
 
     /** Returns a function that reads the fields of an object, or null if a module encapsulates them. */
@@ -28,17 +44,13 @@ final class Fields {
         return object -> new Parts(form, Stream.of(fields).map(field -> value(field, object)).toArray());
     }
 
-    /** Returns the accessible fields of a class and its superclasses, but none of a library's classes. */
-    static List<Field> of(Class<?> type) {
-        List<Field> fields = all(type).stream()
-                .filter(field -> !ObjectType.isInLibrary(field.getDeclaringClass()))
-                .toList();
-        fields.forEach(field -> field.setAccessible(true));
-        return fields;
+    /** Returns the accessible fields of a class and its superclasses with their names, but none of a library. */
+    static Map<Field, String> of(Class<?> type) {
+        return OF_APPLICATION.get(type);
     }
 
     /** Returns the name in the source: Scala puts {@code shop$Bank$$} before the names of some private fields. */
-    static String name(Field field) {
+    private static String name(Field field) {
         return field.getName().replaceFirst("^.+\\$\\$(?=.)", "");
     }
 

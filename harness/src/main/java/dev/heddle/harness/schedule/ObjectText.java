@@ -56,12 +56,12 @@ public final class ObjectText {
      * @param changing true to leave out fields that never change, such as a name that the constructor sets
      */
     public static void fields(Object object, boolean changing, BiConsumer<String, Object> field) {
-        Fields.of(object.getClass()).forEach(known -> {
+        Fields.of(object.getClass()).forEach((known, name) -> {
             Object value = Fields.value(known, object);
             ObjectType type = ObjectType.of(value);
             boolean fixed = Modifier.isFinal(known.getModifiers()) && type.isConstant();
             if (type.isData() && !(changing && fixed)) {
-                field.accept(Fields.name(known), value);
+                field.accept(name, value);
             }
         });
     }
