@@ -55,6 +55,7 @@ final class ClusterRegistry extends NodeRegistry {
                 : "";
         boolean application = type.equals(TYPED_ACTOR)
                 ? (path + "/").startsWith(USER) || !unique.isEmpty() || node.hasStarted(cell.self())
+                        || belongsToApplication(cell.parent())
                 : !type.startsWith("akka.");
         if (application) {
             node.runs(cell, unique);
@@ -65,6 +66,11 @@ final class ClusterRegistry extends NodeRegistry {
             node.runs(cell, "");
         }
         return new CellState(controller(), cell);
+    }
+
+    private boolean belongsToApplication(InternalActorRef actor) {
+        return actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell
+                && controller().state(cell).slot != null;
     }
 
     private static String parentPath(String path) {

@@ -74,7 +74,9 @@ class ClusterTest {
     void allDesksFindAllPrinters() {
         passes(() -> Scenario.cluster(3, system -> {
                     system.systemActorOf(Printer.create(), "printer", Props.empty());
-                    return system.systemActorOf(Desk.create(), "desk", Props.empty());
+                    return system.systemActorOf(Behaviors.<Print>setup(hall ->
+                            Behaviors.monitor(Print.class, hall.spawn(Desk.create(), "desk"), Behaviors.ignore())),
+                            "hall", Props.empty());
                 })
                 .clientsAsk((rng, client) -> new Print("seat" + rng.between(1, 9), client.typedRef()))
                 .eventually("all-printers-known", Duration.ofMinutes(2), s ->
