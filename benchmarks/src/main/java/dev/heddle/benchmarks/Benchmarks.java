@@ -1,5 +1,6 @@
 package dev.heddle.benchmarks;
 
+import dev.heddle.benchmarks.ExecutionProbe.Unit;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.examples.raft.RaftScenario;
 import dev.heddle.harness.fuzz.Durations;
@@ -7,6 +8,7 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
 import dev.heddle.report.json.Json;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +27,7 @@ public final class Benchmarks {
     private static final String PLAIN = "plainAkkaInlineDeliveriesPerSecond";
     private static final String CONTROLLED = "controlledDeliveriesPerSecond";
     private static final String ON_RAFT = "raftDeliveriesPerSecond";
+    private static final String SIMULATED = "simulatedEventsPerSecond";
     private static final String EXECUTIONS = "executionsPerSecond";
     private static final String REPLAYS = "replaysPerSecond";
     private static final String ONE_JOB = "one worker";
@@ -66,9 +69,11 @@ public final class Benchmarks {
         Rates rates = new Rates();
         rates.add(PLAIN, new PlainRing(NODES));
         rates.add(CONTROLLED, new ExecutionProbe(
-                target(RingScenario.class), options.withMaxDeliveries(RING_DELIVERIES), true));
-        rates.add(ON_RAFT, new ExecutionProbe(raft(), options, true));
-        rates.add(EXECUTIONS, new ExecutionProbe(raft(), options.withMaxDeliveries(EXECUTION_DELIVERIES), false));
+                target(RingScenario.class), options.withMaxDeliveries(RING_DELIVERIES), Unit.DELIVERIES));
+        rates.add(ON_RAFT, new ExecutionProbe(raft(), options, Unit.DELIVERIES));
+        rates.add(SIMULATED, new ExecutionProbe(raft(), options.withTiming(Timing.SIMULATED), Unit.EVENTS));
+        rates.add(EXECUTIONS, new ExecutionProbe(
+                raft(), options.withMaxDeliveries(EXECUTION_DELIVERIES), Unit.EXECUTIONS));
         rates.add(REPLAYS, new ReplayProbe("raft", raft(), REPLAY_DELIVERIES));
         rates.add(ONE_JOB, new CampaignProbe("raft", Benchmarks::raft, 1));
         rates.add(TWO_JOBS, new CampaignProbe("raft", Benchmarks::raft, 2));
@@ -86,7 +91,7 @@ public final class Benchmarks {
 
     private static Json json(Rates rates, double startMillis) {
         Json json = new Json();
-        for (String name : List.of(PLAIN, CONTROLLED, ON_RAFT, EXECUTIONS, REPLAYS)) {
+        for (String name : List.of(PLAIN, CONTROLLED, ON_RAFT, SIMULATED, EXECUTIONS, REPLAYS)) {
             json.put(name, Math.round(rates.of(name)));
         }
         return json.put("jobsScaling", Json.rounded(rates.ratio(TWO_JOBS, ONE_JOB)))
@@ -101,6 +106,7 @@ public final class Benchmarks {
                 line(rates.of(PLAIN), "deliveries/s, plain Akka on one thread (trivial actor)"),
                 line(rates.of(CONTROLLED), "deliveries/s under control (trivial actor)"),
                 line(rates.of(ON_RAFT), "deliveries/s on the Raft, all invariants after each"),
+                line(rates.of(SIMULATED), "events/s on the Raft in simulated time, all invariants after each"),
                 line(rates.of(EXECUTIONS), "executions/s of " + EXECUTION_DELIVERIES + " deliveries on the Raft"),
                 line(rates.of(REPLAYS), "replays/s of " + REPLAY_DELIVERIES + " deliveries on the Raft"),
                 line(100 * rates.ratio(CONTROLLED, PLAIN), "% of plain Akka's speed under control"),

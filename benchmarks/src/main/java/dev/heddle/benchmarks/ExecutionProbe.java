@@ -2,14 +2,14 @@ package dev.heddle.benchmarks;
 
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.random.NodeRandom;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.RunOptions;
-import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.Strategy;
 import java.util.List;
 import java.util.Map;
 
@@ -19,14 +19,17 @@ final class ExecutionProbe implements Probe {
 
     private final Coordinator coordinator;
     private final FuzzSettings settings;
-    private final boolean countDeliveries;
+    private final Unit unit;
     private long next;
+    private long steps;
 
-    /** @param countDeliveries true if {@link #work} counts deliveries, false if it counts executions */
-    public ExecutionProbe(Target target, RunOptions options, boolean countDeliveries) {
+    /** The unit of work. Events are deliveries, commands and faults. */
+    enum Unit { EXECUTIONS, DELIVERIES, EVENTS }
+
+    public ExecutionProbe(Target target, RunOptions options, Unit unit) {
         coordinator = new Coordinator(target, target.invariants(), options);
         settings = settings(target);
-        this.countDeliveries = countDeliveries;
+        this.unit = unit;
     }
 
     /** Returns the default settings of a search. */
@@ -37,21 +40,28 @@ final class ExecutionProbe implements Probe {
     @Override
     public long work(long nanos) {
         long end = WallClock.nanos() + nanos;
-        long deliveries = 0;
-        long executions = 0;
+        long done = 0;
         while (WallClock.nanos() < end) {
-            deliveries += one();
-            executions++;
+            done += one();
         }
-        return countDeliveries ? deliveries : executions;
+        return done;
     }
 
-    /** Runs one execution and returns the number of its deliveries. */
+    /** Runs one execution and returns the number of its units. */
     public long one() {
-        long i = next++;
-        coordinator.run(NodeRandom.seedOfExecution(SEED, i),
-                Strategies.all().get(0).create(settings, Rng.ofExecution(SEED, i)), StepListener.NONE);
-        return coordinator.world().deliveries();
+        NumberedExecution execution = new NumberedExecution(SEED, next++);
+        Strategy strategy = Strategies.all().get(0).create(settings, execution.rng());
+        steps = 0;
+        if (coordinator.world().simulated()) {
+            execution.run(coordinator, strategy, (action, world) -> steps++);
+        } else {
+            coordinator.run(lastSeed(), strategy, (action, world) -> steps++);
+        }
+        return switch (unit) {
+            case EXECUTIONS -> 1;
+            case DELIVERIES -> coordinator.world().deliveries();
+            case EVENTS -> steps;
+        };
     }
 
     /** Returns the target's seed in the last execution. */

@@ -19,7 +19,7 @@ final class ReplayProbe implements Probe {
     public ReplayProbe(String name, Target target, int deliveries) {
         RunOptions options = RunOptions.on(NetworkKind.FIFO);
         try (ExecutionProbe original =
-                new ExecutionProbe(target, options.withMaxDeliveries(deliveries), false)) {
+                new ExecutionProbe(target, options.withMaxDeliveries(deliveries), ExecutionProbe.Unit.DELIVERIES)) {
             while (original.one() < deliveries) {
                 // Runs executions until one reaches the maximal length.
             }
