@@ -104,6 +104,9 @@
           <streamLogs>false</streamLogs>
           <showErrors>false</showErrors>
           <parallelThreads>2</parallelThreads>
+          <properties>
+            <heddle.jvmArguments>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC</heddle.jvmArguments>
+          </properties>
           <mavenOpts>${heddle.test.jvm}</mavenOpts>
         </configuration>
         <executions>

@@ -38,7 +38,8 @@ class DistributionTest {
         Ran repaired = heddle("replay", schedule.toString(), "--bug", "none", "--lenient");
         assertEquals(ExitCode.NOT_REPRODUCED, repaired.exit(), repaired.toString());
 
-        heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--jobs", "1");
+        heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--jobs", "1",
+                "--no-minimize");
         assertEquals(-1, Files.mismatch(schedule, out.resolve("raft-raft-45-7-2/found.schedule")));
     }
 
