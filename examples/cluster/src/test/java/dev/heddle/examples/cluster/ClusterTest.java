@@ -74,8 +74,8 @@ class ClusterTest {
     void allDesksFindAllPrinters() {
         passes(() -> Scenario.cluster(3, system -> {
                     system.systemActorOf(Printer.create(), "printer", Props.empty());
-                    return system.systemActorOf(Behaviors.<Print>setup(hall ->
-                            Behaviors.monitor(Print.class, hall.spawn(Desk.create(), "desk"), Behaviors.ignore())),
+                    return system.systemActorOf(Behaviors.setup(hall ->
+                            Behaviors.monitor(Object.class, hall.spawn(Desk.create(), "desk"), Behaviors.ignore())),
                             "hall", Props.empty());
                 })
                 .clientsAsk((rng, client) -> new Print("seat" + rng.between(1, 9), client.typedRef()))
