@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.strategy.Workload;
 import dev.heddle.invariants.FairEndMonitor;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -97,7 +98,7 @@ record AcknowledgedCommands(Definition scenario, ReadBack.Acknowledgements ackno
                 } else if (commands.containsKey(event.operation())) {
                     commandAnswered(commands.get(event.operation()), event.text());
                 } else {
-                    queryAnswered(event);
+                    queryAnswered(event, cluster.name(event.node()));
                 }
             }
             return unconfirmed;
@@ -107,7 +108,7 @@ record AcknowledgedCommands(Definition scenario, ReadBack.Acknowledgements ackno
             if (reading) {
                 unconfirmed.stream().filter(open -> open.query.text().equals(event.text()))
                         .forEach(open -> open.attempts.set(event.operation()));
-            } else {
+            } else if (!event.client().equals(Workload.PROBER)) {
                 commands.put(event.operation(), event);
             }
         }
@@ -120,26 +121,30 @@ record AcknowledgedCommands(Definition scenario, ReadBack.Acknowledgements ackno
                 Unconfirmed open = new Unconfirmed();
                 open.command = command;
                 open.acknowledgement = answer;
-                open.query = new Query(
-                        command.client(), receivers(command), syntax.textBeside(command.text(), readBack.query()));
+                String query = syntax.queryText(readBack.query(), command.text());
+                open.query = new Query(command.client(), receivers(query, command), query);
                 open.confirms = readBack.confirms();
                 unconfirmed.add(open);
             }
         }
 
-        /** Returns the nodes that accept a command, beginning with the node that received it. */
-        private List<String> receivers(ClientEvent command) {
+        /** Returns the nodes for a query. Prefers nodes that accept the command, above all the node that got it. */
+        private List<String> receivers(String query, ClientEvent command) {
+            Commands all = scenario.commands();
             List<String> nodes = new ArrayList<>(scenario.nodes());
             Collections.rotate(nodes, -command.node());
-            Commands all = scenario.commands();
-            nodes.subList(1, nodes.size()).removeIf(node -> !all.addresses(node) || !all.sends(command.text(), node));
-            return nodes;
+            List<String> forQuery = preferring(nodes, node -> all.addresses(node) && all.sends(query, node));
+            return preferring(forQuery, node -> all.sends(command.text(), node));
         }
 
-        private void queryAnswered(ClientEvent answer) {
+        private static List<String> preferring(List<String> nodes, Predicate<String> preferred) {
+            return nodes.stream().anyMatch(preferred) ? nodes.stream().filter(preferred).toList() : nodes;
+        }
+
+        private void queryAnswered(ClientEvent answer, String node) {
             for (Unconfirmed open : List.copyOf(unconfirmed)) {
                 if (open.attempts.get(answer.operation())) {
-                    open.lastAnswer = answer.text();
+                    open.lastAnswer = answer.text() + " from " + node;
                     if (open.confirms.test(scenario.commands.answer(answer.text()))) {
                         unconfirmed.remove(open);
                         confirmed = true;

@@ -45,11 +45,9 @@ final class ClientCommands {
         return all() instanceof DrawnCommands drawn ? drawn.message(text) : text;
     }
 
-    /** Returns the text of a message for the actor that receives a command. */
-    String textBeside(String command, Object message) {
-        return all() instanceof DrawnCommands drawn
-                ? drawn.write(drawn.receiver(command), message)
-                : message.toString();
+    /** Returns the text of a query that checks a command. */
+    String queryText(Object query, String command) {
+        return all() instanceof DrawnCommands drawn ? drawn.route(query, drawn.receiver(command)) : query.toString();
     }
 
     /** Parses an answer. With custom commands, returns the text unchanged. */

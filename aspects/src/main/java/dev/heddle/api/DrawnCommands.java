@@ -92,7 +92,7 @@ final class DrawnCommands implements Commands {
     }
 
     /** Returns the text of a command for the actor with a path. */
-    String write(String receiver, Object message) {
+    private String write(String receiver, Object message) {
         return receiver.isEmpty() ? write(message) : "/" + receiver + " " + write(message);
     }
 
@@ -127,13 +127,18 @@ final class DrawnCommands implements Commands {
 
     @Override
     public String probe(int count) {
-        if (probe == null) {
-            return null;
-        }
-        Object message = probe.apply(new Draws(new Rng(count), count));
+        return probe == null ? null : route(probe.apply(new Draws(new Rng(count), count)), "");
+    }
+
+    /**
+     * Returns the text of a message for an actor that gets such commands.
+     *
+     * @param preferred the path of the actor to use, unless such commands go only to other actors
+     */
+    String route(Object message, String preferred) {
         Set<CommandSource> known = sourcesOf(write(message));
-        return write(commands.stream().filter(known::contains).map(CommandSource::receiver).findFirst().orElse(""),
-                message);
+        List<String> paths = commands.stream().filter(known::contains).map(CommandSource::receiver).toList();
+        return write(paths.isEmpty() || paths.contains(preferred) ? preferred : paths.get(0), message);
     }
 
     /** Returns the sources that make commands like this one. */

@@ -20,7 +20,7 @@ public record ReadBack(Object query, Predicate<Object> confirms) {
     @FunctionalInterface
     public interface Acknowledgements {
         /**
-         * Returns the query for an acknowledged command, or null if the answer promises nothing, as an error does.
+         * Returns the query for an acknowledged command, or null if the answer is not an acknowledgement.
          *
          * @param client the address for the answer to the query
          */

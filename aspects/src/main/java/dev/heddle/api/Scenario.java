@@ -332,10 +332,10 @@ public final class Scenario {
      * Adds the invariant {@code acknowledged-commands-survive}: after all faults have ended, clients can read back the
      * effect of every command that was acknowledged.
      *
-     * @param within the virtual time that the system needs to recover and to answer
+     * @param within the virtual time that the system needs to recover; the queries then get the same time again
      */
     public Scenario acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
-        return alwaysSettles(within).property(new AcknowledgedCommands(definition, acknowledgements));
+        return alwaysSettles(within.multipliedBy(2)).property(new AcknowledgedCommands(definition, acknowledgements));
     }
 
     /** Adds {@code state-survives-restart}: a node's persistent actor recovers the state that it had before a crash. */

@@ -61,6 +61,7 @@ final class Notebook {
         return Scenario.of(Scenario.nodes(2, i -> Scenario.node("n" + i, n -> new Keeper(n.disk(), syncsLate))))
                 .clientsSend(rng -> new Write(rng.number()))
                 .maxCommands(6)
+                .answersAgain(Duration.ofSeconds(30), rng -> new Contains(0))
                 .acknowledgedCommandsSurvive(Duration.ofSeconds(30), (command, answer, client) ->
                         new ReadBack(new Contains(((Write) command).note()), Boolean.TRUE::equals))
                 .tolerates("crash", "recover", "scale-out");

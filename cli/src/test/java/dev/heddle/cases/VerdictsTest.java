@@ -1,12 +1,14 @@
 package dev.heddle.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.examples.Bundled;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Outcome;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,14 @@ class VerdictsTest {
     }
 
     @Test
-    void aQueryWithAStaleAnswerIsRepeated() {
+    void aCommandThatIsLostDuringTheFairEndIsReported() {
+        Bundled cache = Bundled.of(ExpiringCache.class.getName());
+        assertInstanceOf(Outcome.Violated.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 60s"));
+        assertInstanceOf(Outcome.Passed.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 6s"));
+    }
+
+    @Test
+    void aCommandThatBecomesVisibleLateIsNotLost() {
         Bundled.of(Notebook.class.getName()).isSilent(1000);
         Bundled.of(Notebook.class.getName()).in(Timing.ASYNCHRONOUS).isSilent(1000);
     }

@@ -155,10 +155,15 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
 
     /** These events are possible one after the other, and break nothing. */
     void allows(String... lines) {
+        Outcome outcome = replay(lines);
+        assertTrue(outcome instanceof Outcome.Passed, outcome.toString());
+    }
+
+    /** Replays these events strictly. */
+    public Outcome replay(String... lines) {
         Schedule schedule = new Schedule(header, Stream.of(lines).<Event>map(Faults.VOCABULARY::parse).toList());
         try (Replayer replayer = replayer()) {
-            Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
-            assertTrue(outcome instanceof Outcome.Passed, outcome.toString());
+            return replayer.strict(schedule, StepListener.NONE).outcome();
         }
     }
 

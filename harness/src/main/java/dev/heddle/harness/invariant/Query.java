@@ -5,6 +5,6 @@ import java.util.List;
 /**
  * A command that a client sends during a fair end, because a monitor needs the answer.
  *
- * @param nodes the nodes that can answer; each repetition of the query goes to the next node
+ * @param nodes the nodes that can answer; the first attempt goes to the first node, repetitions go to all
  */
 public record Query(String client, List<String> nodes, String text) {}

@@ -10,6 +10,7 @@ import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 public final class FairEndStrategy implements Strategy {
     /** The maximum number of deliveries in a fair end. If it is reached, liveness is not checked. */
     static final int MAX_DELIVERIES = 20_000;
+    private static final int MAX_PERIODIC_DELIVERIES = 200_000;
 
     private final Strategy before;
     private final Workload workload;
@@ -31,6 +33,7 @@ public final class FairEndStrategy implements Strategy {
     private final Supplier<List<Query>> queries;
     private QueryRounds rounds;
     private long lastDelivery = -1;
+    private long beginNanos;
     private int started;
     private int probes;
     private int probesLeft;
@@ -67,15 +70,16 @@ public final class FairEndStrategy implements Strategy {
     private Action next(World world) {
         if (lastDelivery < 0) {
             lastDelivery = world.deliveries() + MAX_DELIVERIES;
+            beginNanos = world.nowNanos();
             probed = new Addressees(world, workload);
             probesLeft = probed.size();
-            rounds = new QueryRounds(queries, world.nowNanos(), world.fairEnd().overNanos());
+            rounds = new QueryRounds(queries, beginNanos, world.fairEnd().overNanos());
         }
         Action start = start(world);
         if (start != null) {
             return start;
         }
-        if (world.deliveries() >= lastDelivery) {
+        if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
             return null;
         }
         Action oldest = world.fairEnd().oldest();
@@ -95,6 +99,12 @@ public final class FairEndStrategy implements Strategy {
             }
         }
         return null;
+    }
+
+    /** Returns the extra deliveries for heartbeats and gossip: one for each simulated millisecond so far. */
+    private long periodicDeliveries(World world) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - beginNanos);
+        return world.simulated() ? Math.min(millis, MAX_PERIODIC_DELIVERIES) : 0;
     }
 
     private Action whenIdle(World world) {

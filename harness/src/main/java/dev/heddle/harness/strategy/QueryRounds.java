@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Sends the monitors' queries during a fair end: at its beginning, at its end, and evenly in between. A system that is
- * still recovering may lose a query or give a stale answer, so one round is not enough.
+ * Sends the monitors' queries in the second half of a fair end. Earlier answers could come from a node whose state the
+ * recovering system is about to discard. A query may be lost or get a stale answer, so there are several rounds.
  */
 final class QueryRounds {
-    private static final int LAST_ROUND = 6;
+    private static final int ROUNDS = 4;
 
     private final Supplier<List<Query>> open;
     private final long beginNanos;
@@ -28,15 +28,16 @@ final class QueryRounds {
 
     /** Returns the next command that is due before a time, or null. */
     Command before(long nanos) {
-        for (; unsent.isEmpty() && round <= LAST_ROUND && dueNanos() < nanos; round++) {
+        for (; unsent.isEmpty() && round < ROUNDS && dueNanos() < nanos; round++) {
             for (Query query : open.get()) {
-                unsent.add(new Command(query.client(), query.nodes().get(round % query.nodes().size()), query.text()));
+                List<String> nodes = round == 0 ? query.nodes().subList(0, 1) : query.nodes();
+                nodes.forEach(node -> unsent.add(new Command(query.client(), node, query.text())));
             }
         }
         return unsent.poll();
     }
 
     private long dueNanos() {
-        return beginNanos + (endNanos - beginNanos) * round / LAST_ROUND;
+        return beginNanos + (endNanos - beginNanos) * (ROUNDS + round) / (2 * ROUNDS);
     }
 }

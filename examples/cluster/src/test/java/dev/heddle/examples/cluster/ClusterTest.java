@@ -56,7 +56,7 @@ class ClusterTest {
     @Test
     void seatsAreSoldOnce() {
         passes(() -> seats(Seat::create)
-                .acknowledgedCommandsSurvive(Duration.ofMinutes(2), (command, answer, client) -> new ReadBack(
+                .acknowledgedCommandsSurvive(Duration.ofMinutes(1), (command, answer, client) -> new ReadBack(
                         new ShardingEnvelope<>(((Booked) answer).seat(), new Book("latecomer", client.typedRef())),
                         answer::equals))
                 .tolerates("crash", "recover", "partition", "scale-out"));
