@@ -9,7 +9,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A system starts without some of its nodes, which are added later. Exists only in simulated time. */
+/** A fault that starts a system without some of its nodes and adds them later. Exists only in simulated time. */
 public final class ScaleOut {
     private static final Move MOVE = new Move("scale-out", 0.005, 0.25) {
         /** Reserves the last nodes. The first node always starts, because a cluster needs its first seed node. */
@@ -18,7 +18,7 @@ public final class ScaleOut {
             if (!world.simulated() || world.size() < 2) {
                 return List.of();
             }
-            return world.nodes().stream().skip(1 + rng.nextInt(world.size() - 1))
+            return world.nodes().stream().skip(1 + rng.nextInt(world.size() - 1)).filter(node -> !node.reserved())
                     .<Action>map(node -> new Reserve(node.name())).toList();
         }
 
@@ -61,12 +61,12 @@ public final class ScaleOut {
 
         @Override
         public boolean possible(Node own) {
-            return own.incarnation() == 0 && !own.reserved();
+            return own.index() > 0 && own.incarnation() == 0 && !own.reserved();
         }
 
         @Override
         public String hindrance(World world) {
-            return "a node can be reserved only once, at 0s and before all other events";
+            return "each node except the first can be reserved once, at 0s and before all other events";
         }
 
         @Override
