@@ -66,7 +66,7 @@ final class Orchestrator {
         });
     }
 
-    /** Returns the number of nodes without those that a scale-out has not added yet. */
+    /** Returns the number of nodes that are not reserved. */
     private long deployed() {
         return world.nodes().stream().filter(node -> !node.reserved()).count();
     }

@@ -163,7 +163,7 @@ class FuzzCommandTest {
     void aTimeBudgetEndsIt() {
         Ran ran = fuzz("--time", "200ms", "--quiet");
         assertEquals(ExitCode.OK, ran.exit());
-        assertTrue(ran.out().matches("seed [0-9]+: toy\nno violation: .*\n(this is a short .*\n)?not checked: .*\n"),
+        assertTrue(ran.out().matches("seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?not checked: .*\n"),
                 ran.out());
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.maven;
 
+import dev.heddle.harness.schedule.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,7 @@ final class Words {
         List<String> lines = new ArrayList<>();
         result.texts("unchecked").forEach(clause -> lines.add("not checked: " + clause));
         result.object("undecided").fields().forEach((id, count) ->
-                lines.add(id + " was undecided in " + count + " of the executions"));
+                lines.add(id + ": undecided in " + Quantity.of(Long.parseLong(count.toString()), "execution")));
         return lines;
     }
 }

@@ -18,7 +18,7 @@ class WordsTest {
 
     @Test
     void aPassNamesTheChecksThatDecidedNothing() throws IOException {
-        assertEquals(List.of("not checked: no commands", "no-progress was undecided in 3 of the executions"),
+        assertEquals(List.of("not checked: no commands", "no-progress: undecided in 3 executions"),
                 Words.caveats(ResultJson.parse("{\"unchecked\":[\"no commands\"],\"undecided\":{\"no-progress\":3}}")));
     }
 }

@@ -138,8 +138,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         if (result.finds().isEmpty()) {
             lines.add((interrupted ? "nothing was found: " : "no violation: ") + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
-                lines.add("this is a short search: some bugs show in only one of "
-                        + Quantity.of(FEW_EXECUTIONS, "execution") + "; raise --time to look for them");
+                lines.add("short search: some bugs appear only once in "
+                        + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
             }
             if (!result.unchecked().clauses().isEmpty()) {
                 lines.add("not checked: " + String.join("; ", result.unchecked().clauses()));

@@ -16,7 +16,7 @@ public final class LogUniform {
         return quantile(rng.nextDouble());
     }
 
-    /** Returns the number below which a share of the distribution lies, from 0 to 1. */
+    /** Returns the quantile for a probability between 0 and 1. */
     public double quantile(double share) {
         return low * StrictMath.exp(share * logOfRatio);
     }

@@ -204,7 +204,7 @@ public final class Coordinator implements AutoCloseable {
         return monitors.unjudged();
     }
 
-    /** Returns the number of executions in which an invariant reached a limit, by its id and without zeros. */
+    /** Returns the number of undecided executions per invariant, omitting zero counts. */
     public SortedMap<String, Long> undecided() {
         return monitors.undecided();
     }

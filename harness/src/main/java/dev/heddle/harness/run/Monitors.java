@@ -81,7 +81,7 @@ final class Monitors {
         }
     }
 
-    /** Returns the number of undecided executions by the id of the invariant, without zeros. */
+    /** Returns the number of undecided executions per invariant, omitting zero counts. */
     SortedMap<String, Long> undecided() {
         SortedMap<String, Long> counts = new TreeMap<>();
         for (int i = 0; i < cutOffs.length; i++) {

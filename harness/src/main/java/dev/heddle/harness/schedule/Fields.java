@@ -44,7 +44,7 @@ final class Fields {
         return object -> new Parts(form, Stream.of(fields).map(field -> value(field, object)).toArray());
     }
 
-    /** Returns the accessible fields of a class and its superclasses with their names, but none of a library. */
+    /** Returns the fields of a class and its superclasses, with their names. Omits fields declared by libraries. */
     static Map<Field, String> of(Class<?> type) {
         return OF_APPLICATION.get(type);
     }

@@ -33,7 +33,7 @@ record Parts(Form form, Object[] values) {
     /** Returns the first elements of a collection, followed by a count of the omitted elements. */
     static Parts of(Form form, int size, Iterator<?> elements, Function<Object, Object> shown) {
         if (form.sorted() && size > MAX_ELEMENTS) {
-            // Each JVM may iterate in another order, and would show other elements.
+            // Iteration order differs between JVMs, so show only the size.
             return new Parts(form, new Object[] {"… " + size + " elements"});
         }
         Object[] values = new Object[Math.min(size, MAX_ELEMENTS + 1)];

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class StableText {
     /** Matches a long hash after any name, and a short one only after a class name, so that {@code key@17} stays. */
     private static final Pattern IDENTITY_HASH = Pattern.compile(
-            "@(?:(?<=[\\w$;\\]\\[)]@)[0-9a-f]{5,8}|(?<=[A-Z$;]\\w{0,100}@|[\\])]@)[0-9a-f]{1,4})\\b");
+            "@(?:(?<=[\\w$;\\]\\[)]@)[0-9a-f]{5,8}|(?<=(?:\\b[A-Z]|[$;])\\w{0,100}@|[\\])]@)[0-9a-f]{1,4})\\b");
     private static final Pattern LAMBDA_NUMBER = Pattern.compile("\\$\\$Lambda[$/0-9a-zA-Z]*");
 
     private StableText() {}

@@ -17,7 +17,7 @@ final class Addressees {
         return all.size();
     }
 
-    /** Returns the i-th suitable node, wrapping around. If no node is suitable, all are. */
+    /** Returns the i-th suitable node, wrapping around. Falls back to all nodes if none is suitable. */
     Node inTurn(int i, Predicate<Node> suitable) {
         List<Node> some = all.stream().filter(suitable).toList();
         return some.isEmpty() ? all.get(i % all.size()) : some.get(i % some.size());

@@ -94,7 +94,7 @@ public final class InSimulatedTime implements Strategy {
         boolean timePasses = !rng.chance(byEvents);
         events = timePasses ? 0 : (int) distances.next(rng);
         if (action == next && !timePasses) {
-            // The most frequent case needs no time, which is expensive to compute.
+            // Skip computing a timestamp in the common case.
             return action;
         }
         long pause = (long) pauses.quantile(pauseShare);

@@ -84,7 +84,7 @@ final class Moves {
 
     private Moves() {}
 
-    /** Returns false for the moves of the other model of time. */
+    /** Returns true if the move applies to the world's timing model. */
     static boolean exists(Move move, World world) {
         return world.simulated() ? !ORDER.contains(move) : move != NEXT;
     }

@@ -243,7 +243,7 @@ class ObjectTextTest {
 
     @Test
     void dataWithAnAtSignIsNoIdentityHash() {
-        assertEquals("Put[key@17, ann@abc.org]", StableText.of("Put[key@17, ann@abc.org]"));
+        assertEquals("Put[orderId@17, ann@abc.org]", StableText.of("Put[orderId@17, ann@abc.org]"));
         assertEquals("a.Cart [I a.cart", StableText.of("a.Cart@1f [I@7 a.cart@5e91993f"));
     }
 }
