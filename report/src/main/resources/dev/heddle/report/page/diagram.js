@@ -355,6 +355,7 @@ function mark(kind, x, y, relation, layer) {
       svg("path", {d: `M${x} ${y - 4} V${y} H${x + 3}`, class: "stroke"}, group);
       break;
     case "boot":
+    case "add":
     case "recover":
       svg("path", {d: `M${x - 6} ${y - 5} H${x + 6} L${x} ${y + 5} Z`, class: "open"}, group);
       break;

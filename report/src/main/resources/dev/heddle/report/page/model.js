@@ -2,7 +2,7 @@
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const FAULTS = new Set(["crash", "cut", "sever", "partition", "reset", "drop", "duplicate", "corrupt", "throw",
-  "storage-error", "skew", "delay", "pause", "shutdown", "slow-service"]);
+  "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve"]);
 
 /** Returns the kind of a message: its text up to its contents. */
 function kindOf(text) {
