@@ -116,7 +116,7 @@ final class VirtualScheduler implements Scheduler, Closeable {
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable body, ExecutionContext executor) {
         if (body instanceof Scheduler.TaskRunOnClose) {
-            // It would stop the threads of a dispatcher. Controlled dispatchers have none.
+            // Skip this task: it stops a dispatcher's threads, and controlled dispatchers have no threads.
             return Cancellable.alreadyCancelled();
         }
         return once(delay.toNanos(), run(body));

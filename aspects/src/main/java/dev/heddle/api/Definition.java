@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
     private static final int DEFAULT_CLIENTS = 2;
-    /** The default number of deliveries: about a minute and a half with three nodes. */
+    /** A cluster's default delivery limit per execution: about 90 simulated seconds with three nodes. */
     private static final long CLUSTER_DELIVERIES = 5_000;
     /** The approximate time in which a cluster with default settings removes a crashed node. */
     private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);

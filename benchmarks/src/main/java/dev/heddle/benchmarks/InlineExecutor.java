@@ -30,7 +30,7 @@ public final class InlineExecutor extends ExecutorServiceConfigurator {
         return true;
     }
 
-    /** Returns the tasks of the dispatchers that this thread created. */
+    /** Returns this thread's task queue, shared by all dispatchers created on this thread. */
     static ArrayDeque<Runnable> ofThisThread() {
         return QUEUE.get();
     }

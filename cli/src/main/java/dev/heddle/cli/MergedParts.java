@@ -47,7 +47,7 @@ record MergedParts(Collection<PartFile> parts) implements Distribution {
             String what = "the results of " + missing + " are missing";
             if (parts.values().stream().allMatch(result -> result.finds().isEmpty())) {
                 throw new UsageException(
-                        what + ", and the others found nothing; run 'fuzz' with --share for them, too");
+                        what + ", and the others found nothing; run 'fuzz' with --share for each missing part");
             }
             notes.accept(what + "; those parts may contain an earlier find");
         }

@@ -24,8 +24,8 @@ final class Members {
     private String last;
 
     /**
-     * @param campaign identifies the campaign: processes that found each other late may have begun different ones
-     * @param begin the state of a new campaign
+     * @param campaign the campaign's id. It keeps campaigns apart if processes each began their own before connecting.
+     * @param begin the initial state, used if the campaign is new
      */
     Members(HazelcastInstance hazelcast, String campaign, CampaignState begin) {
         this.hazelcast = hazelcast;

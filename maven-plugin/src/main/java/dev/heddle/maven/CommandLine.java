@@ -23,7 +23,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
             "-XX:-OmitStackTraceInFastThrow",
             "-Dsun.stdout.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
-            // Reports show this command instead of the one that starts this JVM.
+            // Makes reports suggest "mvn heddle:replay" instead of this JVM's own command line.
             "-Dheddle.replay=" + HeddleMojo.REPLAY);
 
     /** The prefix that distinguishes Heddle's messages from the application's output. */

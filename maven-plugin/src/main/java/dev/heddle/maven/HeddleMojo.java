@@ -148,7 +148,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return execution.getSource() == MojoExecution.Source.CLI;
     }
 
-    /** The command line's woven Akka must come before the plain one. */
+    /** Returns true for heddle-cli, which goes first on the class path so that its woven Akka is loaded. */
     private static boolean isCommandLine(Artifact artifact) {
         return artifact.getArtifactId().equals("heddle-cli");
     }

@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param schedule the events that were executed; a strict replay repeats the execution
  * @param steps the causal relations of each event
- * @param aftermath the events of the fair end if they led to the violation; empty for a liveness violation
+ * @param aftermath the events after faults stopped (the fair end), if a safety violation occurred in that phase;
+ *     otherwise empty
  */
 public record Execution(
         List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> aftermath) {

@@ -14,7 +14,7 @@ public interface Experiment extends AutoCloseable {
      */
     Execution run(Candidate candidate);
 
-    /** Returns the matchings with which the last candidate would have led to the same execution. */
+    /** Returns the {@link Matching} modes that need no replay: they give the same result for the last candidate. */
     default List<Matching> equivalentMatchings() {
         return List.of();
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class Exploration {
     static final int WALKS = 8;
     private static final int ROUNDS_WITHOUT_GAIN = 2;
-    /** A walk is far behind if its execution is longer than this factor times the shortest one, plus one event. */
+    /** A walk is far behind if its size exceeds {@code bestSize * FAR_BEHIND + 1}. */
     private static final double FAR_BEHIND = 1.1;
     /** The maximum number of lagging walks per round that restart from the best execution. */
     private static final int MOVED_WALKS = 2;

@@ -249,7 +249,10 @@ public class Rules {
 
     // ---- changes of the membership (§6) ----
 
-    /** Returns the membership whose votes a candidate needs: the latest in its log; null is the cluster's first. */
+    /**
+     * Returns the membership whose votes a candidate needs: the latest one in its log. Null stands for the
+     * cluster's initial membership.
+     */
     public Membership candidateMembership(RaftState candidate) {
         Log log = candidate.log();
         return has(Bug.CAMPAIGN_UNAPPLIED_CONFIG)

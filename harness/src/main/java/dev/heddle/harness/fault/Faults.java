@@ -53,7 +53,7 @@ public final class Faults {
 
     private Faults() {}
 
-    /** Returns the faults of a kind of network that every target is expected to tolerate. */
+    /** Returns the faults that every target is expected to tolerate on the given network. */
     public static Set<FaultKind> of(NetworkKind network) {
         return those(kind -> kind.existsOn(network) && kind.isCommon());
     }

@@ -20,7 +20,7 @@ import java.time.Duration;
  */
 public final class InSimulatedTime implements Strategy {
     private static final double SHORTEST_NANOS = 1e4;
-    /** The range of the longest time between two interventions. */
+    /** Each execution draws its maximum gap between interventions from this range. */
     private static final LogUniform LONGEST_NANOS = new LogUniform(1e6, 1e10);
     /** The share of executions in which all gaps are measured in events. */
     private static final double BY_EVENTS_ONLY = 0.8;

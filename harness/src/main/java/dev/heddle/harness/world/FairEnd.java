@@ -42,8 +42,8 @@ public final class FairEnd {
     }
 
     /**
-     * Returns the oldest deliverable message or task, else the first expired timer, else null. In simulated time,
-     * returns the next due event, or null if that event is an armed timer.
+     * Returns the next action, or null if there is none. In asynchronous time, this is the oldest deliverable message
+     * or task; expired timers come last. In simulated time, it is the next due event. Never returns an armed timer.
      */
     public Action oldest() {
         if (pendingEvents.time() != null) {
