@@ -54,7 +54,7 @@ final class AkkaSystem extends ScenarioSystem {
 
     private void open() {
         registry = new SharedRegistry(definition, commands, world.port());
-        controller = new SystemController(world.port(), registry, new Database());
+        controller = new SystemController(world.port(), registry, new Database(), loader);
         PrintedText.capture();
         world.port().log().source(controller::owner);
         clients.clear();

@@ -84,7 +84,7 @@ final class ClusterNode extends NodeSlot implements Wire {
         entry = null;
         removal = null;
         http = new HttpServers();
-        controller = new SystemController(cluster.port(), cluster.registry(this), cluster.database());
+        controller = new SystemController(cluster.port(), cluster.registry(this), cluster.database(), cluster.loader());
         node().handle((NodeProcess) () -> cluster.shutDown(this));
         controller.scheduler().delayTimers(Math.floorMod(drawn, MAX_START_UP_NANOS));
         Object started = cluster.startApplication(this);

@@ -64,17 +64,13 @@ final class ClusterSystem extends ScenarioSystem {
         return config;
     }
 
-    /** Runs the application's start-up code in a node. Akka takes the configuration from the thread's class loader. */
+    ClassLoader loader() {
+        return loader;
+    }
+
+    /** Runs the application's start-up code in a node. */
     Object startApplication(ClusterNode node) {
-        Thread thread = Thread.currentThread();
-        ClassLoader outside = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
-        try {
-            return AkkaSystem.started(
-                    world, node.controller(), "the start of " + node.name(), definition.application());
-        } finally {
-            thread.setContextClassLoader(outside);
-        }
+        return AkkaSystem.started(world, node.controller(), "the start of " + node.name(), definition.application());
     }
 
     NodeRegistry registry(ClusterNode node) {

@@ -110,4 +110,9 @@ final class JdkCalls implements JdkController {
         }
         return new Unwind(who + " " + what);
     }
+
+    @Override
+    public ClassLoader loader() {
+        return controller.loader();
+    }
 }

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  */
 public final class SystemController {
     private final Port port;
+    private final ClassLoader loader;
     private final NodeRegistry registry;
     private final Texts texts;
     private final RunQueue queue = new RunQueue(this);
@@ -53,7 +54,8 @@ public final class SystemController {
     private int epoch;
 
     /** @param stored the database, which several actor systems may share */
-    SystemController(Port port, NodeRegistry registry, Database stored) {
+    SystemController(Port port, NodeRegistry registry, Database stored, ClassLoader loader) {
+        this.loader = loader;
         this.port = port;
         this.registry = registry;
         registry.controller(this);
@@ -390,6 +392,10 @@ public final class SystemController {
 
     Port port() {
         return port;
+    }
+
+    ClassLoader loader() {
+        return loader;
     }
 
     Texts texts() {

@@ -138,4 +138,16 @@ class CheckTest {
                 + " inside the lambda, because Heddle reloads the class",
                 assertThrows(UsageException.class, () -> Heddle.check(uses)).getMessage());
     }
+
+    /** Libraries load their configuration through this loader, often only when a handler first uses them. */
+    @Test
+    void actorsRunWithTheApplicationsContextClassLoader() {
+        Heddle.settings().executions(2).check(() -> {
+            ClassLoader[] seen = {Tap.class.getClassLoader()};
+            return Scenario.of(node("tap", n -> {
+                seen[0] = Thread.currentThread().getContextClassLoader();
+                return new Tap();
+            })).always("own-loader", s -> seen[0] == Tap.class.getClassLoader());
+        });
+    }
 }

@@ -43,4 +43,7 @@ public interface JdkController {
      * @return the error to throw, so that the step ends
      */
     Unwind refuse(String what, String remedy);
+
+    /** Returns the class loader of the application. */
+    ClassLoader loader();
 }
