@@ -70,7 +70,8 @@ final class ClusterSystem extends ScenarioSystem {
 
     /** Runs the application's start-up code in a node. */
     Object startApplication(ClusterNode node) {
-        return AkkaSystem.started(world, node.controller(), "the start of " + node.name(), definition.application());
+        return AkkaSystem.started(world, node.controller(), "the start of " + node.name(),
+                () -> definition.application().apply(node.node().index() + 1));
     }
 
     NodeRegistry registry(ClusterNode node) {

@@ -4,4 +4,11 @@ package dev.heddle.api;
 @FunctionalInterface
 public interface ApplicationMain {
     void run() throws Exception;
+
+    /** A {@code main} method whose arguments depend on the node. */
+    @FunctionalInterface
+    interface OfNode {
+        /** @param node the number of the node: 1 for {@code n1} */
+        void run(int node) throws Exception;
+    }
 }

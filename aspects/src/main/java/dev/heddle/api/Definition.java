@@ -1,5 +1,7 @@
 package dev.heddle.api;
 
+import akka.actor.AddressFromURIString;
+import com.typesafe.config.ConfigFactory;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.NodeView;
@@ -12,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
@@ -27,8 +29,8 @@ public final class Definition {
     final List<Invariant> invariants = new ArrayList<>();
     final List<Invariant> optionalInvariants = new ArrayList<>();
     final Map<String, Double> weights = new TreeMap<>();
-    /** The start-up code of a cluster node, or null if the scenario is not a cluster. */
-    Supplier<Object> application;
+    /** The start-up code of a cluster node by its number from 1, or null if the scenario is not a cluster. */
+    IntFunction<Object> application;
     int clients = DEFAULT_CLIENTS;
     Set<FaultKind> tolerates = Set.of();
     Timing timing = Timing.SIMULATED;
@@ -39,6 +41,7 @@ public final class Definition {
     Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
     Function<Object, String> messageText;
     String config = "";
+    private String systemName;
 
     Definition(NodeSpecs nodes) {
         this.nodes = nodes;
@@ -113,12 +116,22 @@ public final class Definition {
     }
 
     /** Returns the start-up code of a cluster's nodes, or null if the nodes are actors of one system. */
-    public Supplier<Object> application() {
+    public IntFunction<Object> application() {
         return application;
     }
 
     /** Returns the function that renders messages in schedules, or null for the default text. */
     public Function<Object, String> messageText() {
         return messageText;
+    }
+
+    /** Returns the name for the actor systems of a cluster, which must be the name in the addresses of seed nodes. */
+    String systemName() {
+        if (systemName == null) {
+            List<String> seeds = ConfigFactory.parseString(config).withFallback(ConfigFactory.load()).resolve()
+                    .getConfig("akka").getStringList("cluster.seed-nodes");
+            systemName = seeds.isEmpty() ? "cluster" : AddressFromURIString.parse(seeds.get(0)).system();
+        }
+        return systemName;
     }
 }

@@ -92,8 +92,8 @@ public final class Scenario {
      * @param application starts the application's actors. Clients' commands go to the actor that it returns.
      */
     public static Scenario cluster(int size, Function<ActorSystem<Void>, ?> application) {
-        return new Scenario(size, () ->
-                application.apply(Adapter.toTyped(akka.actor.ActorSystem.create("cluster"))));
+        return new Scenario(size, (definition, node) ->
+                application.apply(Adapter.toTyped(akka.actor.ActorSystem.create(definition.systemName()))));
     }
 
     /**
@@ -101,9 +101,14 @@ public final class Scenario {
      * system. Clients' commands go to the guardian of that system.
      */
     public static Scenario processes(int size, ApplicationMain main) {
-        return new Scenario(size, () -> {
+        return processes(size, node -> main.run());
+    }
+
+    /** Creates a scenario of a cluster whose nodes start differently, for example with different roles. */
+    public static Scenario processes(int size, ApplicationMain.OfNode main) {
+        return new Scenario(size, (definition, node) -> {
             try {
-                main.run();
+                main.run(node);
                 return null;
             } catch (Exception e) {
                 throw HookError.threw("the main method", e);
@@ -111,9 +116,9 @@ public final class Scenario {
         });
     }
 
-    private Scenario(int size, Supplier<Object> application) {
+    private Scenario(int size, BiFunction<Definition, Integer, Object> application) {
         this(nodes(size, i -> node("n" + i, n -> null)));
-        definition.application = application;
+        definition.application = node -> application.apply(definition, node);
         definition.invariants.addAll(ClusterInvariants.oneAtATime());
     }
 

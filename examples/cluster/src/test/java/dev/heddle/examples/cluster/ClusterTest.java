@@ -104,6 +104,7 @@ class ClusterTest {
     @Test
     void allNodesCountTheSameVisitors() {
         passes(() -> Scenario.cluster(3, system -> system.systemActorOf(Visitors.create(), "door", Props.empty()))
+                .config("pekko.cluster.seed-nodes = [\"pekko://theatre@door:7355\"]")
                 .clientsSend(rng -> "visitor")
                 .eventually("data-converges", Duration.ofMinutes(2), States::dataConverges)
                 .tolerates("partition"));
