@@ -99,7 +99,7 @@ public final class ScaleOut {
 
         @Override
         public String hindrance(World world) {
-            return node + " is not reserved; begin the schedule with 'at 0s reserve " + node + "'";
+            return node + " has already started; a node can be added once, after 'at 0s reserve " + node + "'";
         }
 
         @Override

@@ -25,6 +25,8 @@ public final class BlockedReason {
             return "there is no node " + name;
         } else if (node.up()) {
             return name + " is up";
+        } else if (node.reserved()) {
+            return name + " is reserved; start it with 'add " + name + "'";
         }
         return node.incarnation() == 0 ? name + " was never booted" : name + " is down";
     }
