@@ -26,6 +26,10 @@ import org.junit.jupiter.api.Test;
 class ClusterTest {
     private static final String DOWN_AFTER_TIMEOUT =
             "pekko.cluster.downing-provider-class = \"" + DownAfterTimeout.class.getName() + "\"";
+    /** A single seed node would found a second cluster each time it restarts. */
+    private static final String SEED_NODES = """
+            pekko.cluster.seed-nodes = ["pekko://theatre@a:7355", "pekko://theatre@b:7355", "pekko://theatre@c:7355"]
+            """;
 
     private static Scenario job() {
         return Scenario.cluster(3, system ->
@@ -104,7 +108,7 @@ class ClusterTest {
     @Test
     void allNodesCountTheSameVisitors() {
         passes(() -> Scenario.cluster(3, system -> system.systemActorOf(Visitors.create(), "door", Props.empty()))
-                .config("pekko.cluster.seed-nodes = [\"pekko://theatre@door:7355\"]")
+                .config(SEED_NODES)
                 .clientsSend(rng -> "visitor")
                 .eventually("data-converges", Duration.ofMinutes(2), States::dataConverges)
                 .tolerates("partition"));
