@@ -1,5 +1,6 @@
 package dev.heddle.benchmarks;
 
+import dev.heddle.benchmarks.ExecutionProbe.Unit;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -42,7 +43,7 @@ final class StartProbe {
     /** Makes one delivery in this process, and prints a line. */
     public static void main(String[] args) {
         try (ExecutionProbe probe = new ExecutionProbe(
-                Benchmarks.raft(), RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(1), true)) {
+                Benchmarks.raft(), RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(1), Unit.DELIVERIES)) {
             probe.one();
             System.out.println(DELIVERED);
         }
