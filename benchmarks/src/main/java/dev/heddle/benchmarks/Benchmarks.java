@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** Measures deliveries, executions and replays per second, beside plain Akka. Run by {@code benchmarks/run}. */
+/**
+ * A benchmark of deliveries, executions and replays per second, with plain Akka as the baseline. Started by
+ * {@code benchmarks/run}.
+ */
 public final class Benchmarks {
     private static final String USAGE = "usage: benchmarks/run [--json] [--time DURATION]";
     private static final int NODES = 4;
-    /** The length of an execution, large enough to make the cost of its start negligible. */
+    /** The number of deliveries per ring execution, large enough to make the startup cost negligible. */
     private static final int RING_DELIVERIES = 10_000;
     private static final int EXECUTION_DELIVERIES = 200;
     private static final int REPLAY_DELIVERIES = 25;

@@ -11,7 +11,7 @@ import dev.heddle.harness.strategy.Strategies;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Counts the deliveries of a whole campaign. */
+/** A probe that counts the deliveries of a whole campaign. */
 final class CampaignProbe implements Probe {
     private final String name;
     private final Supplier<Target> targets;

@@ -13,7 +13,10 @@ import dev.heddle.harness.strategy.Strategy;
 import java.util.List;
 import java.util.Map;
 
-/** Runs executions like a campaign with one worker: checks all invariants after each delivery, and records. */
+/**
+ * A probe that runs executions like a single-worker campaign: it records events and checks all invariants after each
+ * delivery.
+ */
 final class ExecutionProbe implements Probe {
     private static final long SEED = 1;
 
@@ -47,7 +50,7 @@ final class ExecutionProbe implements Probe {
         return done;
     }
 
-    /** Runs one execution and returns the number of its units. */
+    /** Runs one execution and returns the units of work completed. */
     public long one() {
         NumberedExecution execution = new NumberedExecution(SEED, next++);
         Strategy strategy = Strategies.all().get(0).create(settings, execution.rng());

@@ -10,7 +10,10 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** Runs Akka's dispatchers on the thread that calls {@link #runOne}. Akka creates it by its class name. */
+/**
+ * An executor that runs Akka's dispatchers on the thread that calls {@link #runOne}. Akka instantiates it by
+ * reflection.
+ */
 public final class InlineExecutor extends ExecutorServiceConfigurator {
     private static final ThreadLocal<ArrayDeque<Runnable>> QUEUE = ThreadLocal.withInitial(ArrayDeque::new);
 

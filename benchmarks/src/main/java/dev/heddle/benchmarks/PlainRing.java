@@ -9,7 +9,7 @@ import scala.Function0;
 import scala.concurrent.BlockContext;
 import scala.concurrent.CanAwait;
 
-/** Runs the ring on plain Akka, on the calling thread. No controlled system can be faster. */
+/** A probe that runs the ring on plain Akka, on the calling thread. Its rate is an upper bound for Heddle's. */
 final class PlainRing implements Probe {
     private static final String CONFIG = String.join("\n",
             "akka.loglevel = OFF",
@@ -65,7 +65,7 @@ final class PlainRing implements Probe {
         }
     }
 
-    /** Runs waiting tasks whenever Akka blocks, as it does during its own start. */
+    /** Evaluates {@code body}, running queued tasks whenever Akka blocks, as it does during startup. */
     private <T> T draining(Function0<T> body) {
         return BlockContext.withBlockContext(new BlockContext() {
             @Override

@@ -1,8 +1,8 @@
 package dev.heddle.benchmarks;
 
-/** Work whose rate is measured. */
+/** A workload whose throughput is measured. */
 interface Probe extends AutoCloseable {
-    /** Works for about this time and returns the number of units completed. */
+    /** Runs for about {@code nanos} nanoseconds and returns the units of work completed. */
     long work(long nanos);
 
     @Override

@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures probes in rounds, in which each probe gets a slice of the time. The result is the median of all rounds. */
+/**
+ * The throughput of several probes. Each probe gets one time slice per round, and its rate is the median of the rounds
+ * after warm-up.
+ */
 final class Rates {
     private static final int WARM_UPS = 2;
     private static final int ROUNDS = 5;
@@ -22,7 +25,10 @@ final class Rates {
         rates.put(name, new ArrayList<>());
     }
 
-    /** Runs all rounds until a time of {@link WallClock}. If a slice takes too long, the following ones are shorter. */
+    /**
+     * Runs all rounds, aiming to finish at {@code endNanos} on the {@link WallClock}. If a slice overruns, the
+     * remaining slices are shortened.
+     */
     public void measureUntil(long endNanos) {
         int slices = (WARM_UPS + ROUNDS) * probes.size();
         for (int round = 0; round < WARM_UPS + ROUNDS; round++) {
@@ -52,7 +58,7 @@ final class Rates {
         return median(ratios);
     }
 
-    /** Returns the median, or the upper one of two medians. */
+    /** Returns the median, or the upper of the two middle values if the count is even. */
     public static double median(List<Double> values) {
         List<Double> sorted = new ArrayList<>(values);
         Collections.sort(sorted);

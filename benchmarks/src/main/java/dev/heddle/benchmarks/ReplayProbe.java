@@ -10,7 +10,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 
-/** Replays one short schedule strictly, like a minimizer. */
+/** A probe that repeatedly replays one short schedule in strict mode, as a minimizer does. */
 final class ReplayProbe implements Probe {
     private final Replayer replayer;
     private final Schedule schedule;

@@ -5,13 +5,12 @@ import akka.actor.ActorRef;
 import akka.actor.Props;
 import java.util.function.Supplier;
 
-/** Passes every token on to the next actor of a ring. */
+/** An actor that forwards every token to the next actor in a ring. */
 final class RingActor extends AbstractActor {
     private final Supplier<ActorRef> neighbour;
     private final long[] delivered;
     private ActorRef next;
 
-    /** The message that goes round. */
     private enum Token {
         TOKEN
     }
@@ -21,7 +20,7 @@ final class RingActor extends AbstractActor {
         this.delivered = delivered;
     }
 
-    /** @param delivered its first element counts the deliveries of the whole ring */
+    /** @param delivered a one-element array that counts the deliveries of the whole ring */
     static Props props(Supplier<ActorRef> neighbour, long[] delivered) {
         return Props.create(RingActor.class, () -> new RingActor(neighbour, delivered));
     }

@@ -4,7 +4,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import java.util.stream.IntStream;
 
-/** The ring under control, with one token per node. */
+/** A scenario that runs the ring under Heddle's control, with one token per node. */
 final class RingScenario {
     Scenario ring(Setup setup) {
         int nodes = setup.nodes();

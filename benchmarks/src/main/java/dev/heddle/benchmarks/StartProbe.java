@@ -25,9 +25,9 @@ final class StartProbe {
     private StartProbe() {}
 
     /**
-     * Returns the median of several starts, in milliseconds; the first start is not counted.
+     * Returns the median startup time of several processes in milliseconds, excluding one warm-up run.
      *
-     * @param nanos the time to measure for; one start is measured at least
+     * @param nanos the time budget; at least one run is always measured
      */
     static double startMillis(long nanos) throws IOException {
         List<String> command = command();

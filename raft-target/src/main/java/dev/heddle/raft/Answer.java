@@ -1,13 +1,13 @@
 package dev.heddle.raft;
 
-/** The algorithm's answer to a client request that waits under a ticket. */
+/** The algorithm's answer to a pending read or membership change. A ticket number identifies the request. */
 public sealed interface Answer {
 
     /** An answer without details. */
     enum Plain implements Answer {
         /** The read may be served now, from the state machine applied up to the commit index (thesis §6.4). */
         READ_NOW,
-        /** This server is not the leader, or has stopped being it; nothing was read or changed. */
+        /** This server is not, or is no longer, the leader. Nothing was read or changed. */
         NOT_LEADING
     }
 

@@ -1,22 +1,21 @@
 package dev.heddle.raft;
 
 /**
- * A leader's call to replicate entries, or a heartbeat if there are no entries (§5.3, §5.2). {@code prevLogIndex} and
- * {@code prevLogTerm} identify the entry before the first one sent.
+ * A leader's request to replicate entries, or a heartbeat if there are no entries (§5.3, §5.2). {@code prevLogIndex}
+ * and {@code prevLogTerm} identify the entry that immediately precedes the new entries.
  *
- * @param round the leader's heartbeat round that the reply will confirm (thesis §6.4), 0 if no round needs
- *     confirmation
+ * @param round the heartbeat round that the reply will confirm (thesis §6.4), or 0 if no confirmation is needed
  */
 public record AppendEntries(long term, String leader, long prevLogIndex, long prevLogTerm, Entries entries,
         long leaderCommit, long round) implements RaftMessage {
 
-    /** Creates a call that belongs to no round. */
+    /** Creates a request without a heartbeat round. */
     public AppendEntries(
             long term, String leader, long prevLogIndex, long prevLogTerm, Entries entries, long leaderCommit) {
         this(term, leader, prevLogIndex, prevLogTerm, entries, leaderCommit, 0);
     }
 
-    /** Returns the index up to which the follower's log equals the leader's after it has accepted this call. */
+    /** Returns the index up to which a follower that accepts this request matches the leader's log. */
     public long lastNewIndex() {
         return prevLogIndex + entries.size();
     }

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 final class AppliedState {
 
     /**
-     * The result of a command: the state machine's answer, or null if there is none; or that the session has expired.
+     * The result of applying a command.
+     *
+     * @param text the result for the client, or null if there is none
+     * @param sessionExpired true if the command was rejected because its session is unknown or has expired
      */
     record Result(String text, boolean sessionExpired) {
         static final Result NONE = new Result(null, false);
@@ -99,8 +102,8 @@ final class AppliedState {
     }
 
     /**
-     * Returns the state as text: the number of sessions; the name, sequence number and result of each one, with its
-     * last use if sessions are limited; and the state machine.
+     * Serializes the number of sessions, the sessions and the state machine, in that order. A session is written as its
+     * name, last sequence number, last result and, if sessions are limited, the index of its last use.
      */
     String snapshot() {
         StringBuilder text = new StringBuilder();

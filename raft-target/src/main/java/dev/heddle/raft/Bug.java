@@ -18,23 +18,23 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * A known defect of Raft implementations: one wrong decision in {@link Rules}. The first eight were found in
- * akka-raft by the study "Fuzzing Raft for Fun and Publication"; each of the others names a project that had it.
+ * A known defect of Raft implementations: one wrong decision in {@link Rules}. The first eight were found in akka-raft
+ * by the study "Fuzzing Raft for Fun and Publication"; each of the others cites its source.
  */
 public enum Bug {
-    /** A voter that answers a repeated request again is counted again. */
+    /** A server that also grants a retried RequestVote is counted twice. */
     RAFT_45("a candidate counts grants instead of voters, so a voter that grants twice counts twice"),
     /** Voters of an earlier term may vote for another candidate in the current term. */
     RAFT_46("a candidate counts votes that were granted in an earlier term"),
-    /** A server without its vote can vote for another candidate of the same term. */
+    /** A server that forgets its vote can vote for a second candidate in the same term. */
     RAFT_56("a server forgets its vote when it hears from the leader of its term"),
-    /** A new leader uses the progress of its previous leadership, which may exceed its log. */
+    /** A new leader uses nextIndex values from an earlier term, which may point past the end of its log. */
     RAFT_58A("a new leader initializes nextIndex and matchIndex only when a message to itself arrives"),
-    /** The check confuses an empty log, the first entry and the second entry. */
+    /** The AppendEntries consistency check passes even if the follower's first entry is missing or conflicts. */
     RAFT_58B("the check of the previous entry passes whenever prevLogIndex is 0 or 1"),
-    /** The most frequent matchIndex can be higher than what a majority stores. */
+    /** The most frequent matchIndex can be higher than the last index replicated on a majority. */
     RAFT_42("the leader commits the most frequent matchIndex instead of the majority's"),
-    /** A late call with fewer entries erases acknowledged entries. */
+    /** A delayed AppendEntries with fewer entries erases acknowledged entries. */
     RAFT_66("a follower drops all entries after the previous one before it appends the new ones", REORDERING),
     /** A server restarted by its supervisor has forgotten its vote and its log. */
     RAFT_62("term, vote and log are kept in memory only", EXCEPTIONS),
@@ -50,9 +50,9 @@ public enum Bug {
      * logcabin#44.
      */
     COMMIT_PRIOR_TERM("the leader commits entries of earlier terms by counting replicas"),
-    /** Entries beyond the last verified one may come from another leader. Seen in databend#3914. */
+    /** Entries after the prefix known to match may come from a deposed leader. Seen in databend#3914. */
     COMMIT_PAST_VERIFIED("a follower commits up to leaderCommit, beyond what the leader has verified", THREE_SERVERS),
-    /** A follower stores entries without a previous index at the beginning of its log. Seen in openraft#1795. */
+    /** The entries are sent with prevLogIndex 0, so the follower stores them from index 1. Seen in openraft#1795. */
     APPEND_AFTER_READ_ERROR("a leader that cannot read the next entry sends later ones without a previous index",
             COMPACTION),
     /** Entries that a leader does not know to be committed may be committed already. Seen in CCF#5674. */
@@ -62,7 +62,7 @@ public enum Bug {
     /** Acknowledged entries after the snapshot are lost. Seen in camunda#6092. */
     SNAPSHOT_OLDER_THAN_LOG("a snapshot replaces the whole log, even a log that is further ahead",
             COMPACTION, REORDERING, THREE_SERVERS),
-    /** The log then continues after an entry that was never committed. Seen in openraft#559 and #753. */
+    /** A deposed leader's uncommitted entries remain after the snapshot. Seen in openraft#559 and #753. */
     SNAPSHOT_KEEPS_CONFLICT("entries after a snapshot survive although the log conflicts with it",
             COMPACTION, FIVE_SERVERS),
     /** A server that uses the snapshot's membership counts the wrong majority. Seen in openraft#1808. */
@@ -70,15 +70,16 @@ public enum Bug {
             COMPACTION, MEMBERSHIP_CHANGES),
     /** Index 0 precedes entry 1, not the first entry after a snapshot. Seen in RedisLabs/raft#49. */
     APPEND_ZERO_AFTER_COMPACTION("prevLogIndex 0 is read as the end of the snapshot", COMPACTION, REORDERING),
-    /** Majorities of an old and the latest membership need not overlap. Seen in etcd#7280. */
+    /** Majorities of the applied and the latest membership need not overlap. Seen in etcd#7280. */
     CAMPAIGN_UNAPPLIED_CONFIG("a candidate uses the membership it has applied, not the latest in its log",
             MEMBERSHIP_CHANGES),
     /**
-     * Two changes by one server each can have disjoint majorities. Seen in Ongaro's report to raft-dev of 2015-07-10.
+     * Two competing single-server changes can have disjoint majorities. Seen in Ongaro's report to raft-dev of
+     * 2015-07-10.
      */
     SINGLE_SERVER_CHANGE("the membership changes one server at a time before the leader has committed in its term",
             MEMBERSHIP_CHANGES),
-    /** Majorities of an old and the latest membership need not overlap. Seen in NuRaft#67. */
+    /** Majorities of the committed and the latest membership need not overlap. Seen in NuRaft#67. */
     LEADER_IGNORES_UNCOMMITTED_CONFIG("a new leader ignores the uncommitted membership in its log",
             MEMBERSHIP_CHANGES),
     /** The cluster may need the log of a removed server to elect a leader (thesis §4.2.2). Seen in etcd#10563. */
@@ -90,11 +91,12 @@ public enum Bug {
     READ_BEFORE_QUORUM("a leader serves reads before a majority has confirmed that it leads",
             READS_AND_RETRIES, THREE_SERVERS),
     /**
-     * An answer to an earlier round does not show that the server still led when the read arrived. Seen in etcd#20418.
+     * A reply to an earlier round does not show that the server was still the leader when the read arrived. Seen in
+     * etcd#20418.
      */
     STALE_READ_INDEX_CONTEXT("late answers to an earlier round of heartbeats confirm a read",
             READS_AND_RETRIES, THREE_SERVERS),
-    /** One badly connected server deposes leader after leader. Described by Howard and Abraham in 2020. */
+    /** One badly connected server repeatedly deposes the leader. Described by Howard and Abraham in 2020. */
     NO_PREVOTE_LIVELOCK("servers that hear no leader depose one that others hear", PRE_VOTE, CHECK_QUORUM),
     /**
      * If enough servers ask for pre-votes at once, none can be elected. Seen in rabbitmq/ra#439 and canonical/raft#279.
@@ -107,7 +109,7 @@ public enum Bug {
     OLD_LEADER_BLOCKS("a leader that reaches no majority does not step down", PRE_VOTE, CHECK_QUORUM),
     /** Without client sessions, servers cannot detect a retry (thesis §6.3). */
     DUPLICATE_APPLY("a command that a client retries is applied each time", READS_AND_RETRIES),
-    /** On another server's clock, the lease ends earlier (thesis §6.4.1). */
+    /** The lease can outlast the election timeout of a follower whose clock runs faster (thesis §6.4.1). */
     LEASE_READ_SKEW("a leader's lease does not allow for clock drift", LEASE, READS_AND_RETRIES, THREE_SERVERS);
 
     private final String summary;
@@ -123,7 +125,7 @@ public enum Bug {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the wrong decision in one line. */
+    /** Returns a one-line description of the bug. */
     public String summary() {
         return summary;
     }

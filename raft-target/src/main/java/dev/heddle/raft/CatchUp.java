@@ -11,10 +11,11 @@ import java.util.List;
  *
  * @param ticket the ticket of the membership change
  * @param target all servers after the change
- * @param learners the new servers, as bits by position: they receive entries but have no vote
+ * @param learners the new servers, as a bit mask of positions; they receive entries but have no vote
  * @param round the number of the current round, from 1
  * @param goal the leader's last log index when the round began
- * @param heard the learners that have answered since the round began or the last election timeout expired, as bits
+ * @param heard the learners that have answered since the round began or the last election timeout expired, as a bit
+ *     mask
  * @param slow true if an election timeout expired in this round
  */
 record CatchUp(long ticket, List<String> target, long learners, int round, long goal, long heard, boolean slow) {
@@ -41,7 +42,7 @@ record CatchUp(long ticket, List<String> target, long learners, int round, long 
         return (learners & ServerPositions.bit(server)) != 0;
     }
 
-    /** Returns the learners that have not answered, as bits. */
+    /** Returns the learners that have not answered, as a bit mask. */
     long silent() {
         return learners & ~heard;
     }

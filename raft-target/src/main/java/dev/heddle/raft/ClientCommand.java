@@ -26,12 +26,11 @@ public record ClientCommand(String session, long sequence, String text) implemen
         this("", 0, text);
     }
 
-    /** Returns true if the command belongs to a session. */
     public boolean hasSession() {
         return !session.isEmpty();
     }
 
-    /** Returns a hash code that is equal in every JVM, which records do not guarantee. */
+    /** Returns a hash code that is stable across JVMs, which records do not guarantee. */
     @Override
     public int hashCode() {
         return text.hashCode() + 31 * (session.hashCode() + 31 * Long.hashCode(sequence));

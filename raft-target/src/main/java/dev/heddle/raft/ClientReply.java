@@ -56,8 +56,8 @@ public sealed interface ClientReply {
     }
 
     /**
-     * The command's session is unknown or has expired (thesis §6.3). This copy of the command was not applied, and
-     * neither will any later copy be; an earlier copy may have been applied.
+     * The command's session is unknown or has expired (thesis §6.3). This attempt and all retries are rejected, but an
+     * earlier attempt may have been applied.
      */
     record SessionExpired(String session) implements ClientReply {
         @Override

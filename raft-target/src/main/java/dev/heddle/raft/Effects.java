@@ -1,8 +1,8 @@
 package dev.heddle.raft;
 
 /**
- * Receives the effects of one step of the algorithm. No effect may happen before the term, vote and log of the
- * returned state are durable (§5.2, Figure 2: "updated on stable storage before responding to RPCs").
+ * A receiver for the side effects of one step of the algorithm. No effect may happen before the term, vote and log of
+ * the returned state are durable (§5.2, Figure 2: "updated on stable storage before responding to RPCs").
  */
 public interface Effects {
 

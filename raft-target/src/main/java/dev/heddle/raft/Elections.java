@@ -21,7 +21,7 @@ final class Elections {
         this.noVotes = rules.noVotes();
     }
 
-    /** Stands for election after an election timeout without a leader (§5.2). */
+    /** Handles an election timeout by starting an election or a pre-vote, if this server may do so (§5.2). */
     RaftState timeout(RaftState state, long nowNanos, Effects effects) {
         if (!mayStand(state)) {
             return state;
@@ -34,7 +34,7 @@ final class Elections {
                 : stand(state, Purpose.ELECTION, nowNanos, effects);
     }
 
-    /** Stands for election at once, at the request of the current leader (thesis §3.10). */
+    /** Starts an election immediately, at the request of the current leader (thesis §3.10). */
     RaftState timeoutNow(RaftState state, TimeoutNow call, long nowNanos, Effects effects) {
         return call.term() == state.currentTerm() && state.role() != Role.LEADER && mayStand(state)
                 ? stand(state, Purpose.TRANSFER, nowNanos, effects)
@@ -46,7 +46,7 @@ final class Elections {
                 || rules.removedServerStands(state);
     }
 
-    /** Asks for pre-votes, which bind no server (thesis §9.6). */
+    /** Requests pre-votes without changing this server's term or vote (thesis §9.6). */
     private RaftState askBeforeStanding(RaftState state, long nowNanos, Effects effects) {
         armForCalls(state, effects);
         Membership membership = rules.candidateMembership(state);
@@ -85,7 +85,7 @@ final class Elections {
         requestVotes(state, state.role() == Role.PRE_CANDIDATE ? Purpose.PRE_VOTE : Purpose.ELECTION, effects);
     }
 
-    /** Sends RequestVote to the members that have not answered in this candidacy. */
+    /** Sends RequestVote to the members that have not replied in this election. */
     private void requestVotes(RaftState state, Purpose purpose, Effects effects) {
         Log log = state.log();
         long term = purpose == Purpose.PRE_VOTE ? state.currentTerm() + 1 : state.currentTerm();
@@ -97,7 +97,7 @@ final class Elections {
         }
     }
 
-    /** Handles RequestVote (Figure 2). {@code before} is the state before the server adopted the call's term. */
+    /** Handles RequestVote (Figure 2). {@code before} is the state before the server adopted the request's term. */
     RaftState requestVote(RaftState before, RaftState state, RequestVote call, long nowNanos, Effects effects) {
         if (call.purpose() == Purpose.PRE_VOTE) {
             preVote(state, call, nowNanos, effects);

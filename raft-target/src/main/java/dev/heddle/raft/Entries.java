@@ -29,8 +29,8 @@ public final class Entries {
     }
 
     /**
-     * Returns a view of the slots from {@code from} (inclusive) to {@code to} (exclusive), which must never change
-     * again.
+     * Returns a view of the slots from {@code from} (inclusive) to {@code to} (exclusive). The caller must not modify
+     * these slots afterwards.
      */
     static Entries view(Entry[] slots, int from, int to) {
         return from >= to ? NONE : new Entries(slots, from, to);
@@ -52,7 +52,7 @@ public final class Entries {
         return slots[from + position];
     }
 
-    /** Copies the entries, without the first {@code skip}, into another array. */
+    /** Copies all but the first {@code skip} entries into {@code target}, starting at {@code at}. */
     void copyTo(Entry[] target, int at, int skip) {
         System.arraycopy(slots, from + skip, target, at, size() - skip);
     }

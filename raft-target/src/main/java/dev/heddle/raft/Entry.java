@@ -20,7 +20,7 @@ public record Entry(long term, LogCommand command) {
         this(term, new ClientCommand(command));
     }
 
-    /** Returns a hash code that is equal in every JVM, which records do not guarantee. */
+    /** Returns a hash code that is stable across JVMs, which records do not guarantee. */
     @Override
     public int hashCode() {
         return 31 * Long.hashCode(term) + (command == NoOp.INSTANCE ? 0 : command.hashCode());

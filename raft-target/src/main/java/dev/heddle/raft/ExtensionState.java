@@ -5,14 +5,14 @@ package dev.heddle.raft;
  *
  * @param hasHeard true if {@code heardNanos} is set
  * @param heardNanos the time when the server last heard from a leader, by its own clock
- * @param incoming the parts of a snapshot received so far, or null
+ * @param incoming the chunks of a snapshot received so far, or null
  * @param leadership the additional state of a leader
  */
 record ExtensionState(boolean hasHeard, long heardNanos, IncomingSnapshot incoming, Leadership leadership) {
 
     static final ExtensionState NOTHING = new ExtensionState(false, 0, null, Leadership.NONE);
 
-    /** Returns true if the server has heard from a leader within this time. */
+    /** Returns true if the server has heard from a leader within the last {@code nanos} nanoseconds. */
     boolean heardWithin(long nanos, long nowNanos) {
         return hasHeard && nowNanos - heardNanos < nanos;
     }
@@ -29,7 +29,7 @@ record ExtensionState(boolean hasHeard, long heardNanos, IncomingSnapshot incomi
         return leadership == this.leadership ? this : new ExtensionState(hasHeard, heardNanos, incoming, leadership);
     }
 
-    /** Returns a hash code that is equal in every JVM, and 0 for the empty state. */
+    /** Returns a hash code that is stable across JVMs, and 0 for the empty state. */
     @Override
     public int hashCode() {
         int hash = hasHeard ? 31 + Long.hashCode(heardNanos) : 0;
@@ -38,7 +38,7 @@ record ExtensionState(boolean hasHeard, long heardNanos, IncomingSnapshot incomi
         return leads == Leadership.NONE ? hash : 31 * hash + leads.rounds().hashCode() + Long.hashCode(leads.heard());
     }
 
-    /** Returns the parts that are set, each after a space. */
+    /** Returns the fields that are set, each preceded by a space. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -38,7 +38,10 @@ final class Following {
         return state.withLog(log).withCommitIndex(Math.min(commitIndex, log.lastIndex()));
     }
 
-    /** Refuses a call. A stale call must pass round 0, because its sender may lead again in the term of this reply. */
+    /**
+     * Rejects an AppendEntries request. If the request has a stale term, {@code round} must be 0: its sender may have
+     * been re-elected in the current term and would take the old round as confirmation of a new one.
+     */
     private RaftState refuse(RaftState state, String leader, Conflict conflict, long round, Effects effects) {
         effects.send(leader, new AppendEntriesReply(state.currentTerm(), self, false, 0, conflict, round));
         return state;

@@ -30,7 +30,7 @@ public final class InMemoryStorage implements Storage {
         return all;
     }
 
-    /** Loses all records written since the last sync. */
+    /** Simulates a crash by discarding all records written since the last sync. */
     public void crash() {
         unsynced.clear();
     }

@@ -5,7 +5,7 @@ package dev.heddle.raft;
  *
  * @param lastIndex the last index that the snapshot covers
  * @param installed true if the follower's log now contains everything that the snapshot covers
- * @param nextOffset the offset of the next missing part; 0 after installation
+ * @param nextOffset the offset of the next missing chunk; 0 after installation
  */
 public record InstallSnapshotReply(long term, String follower, long lastIndex, boolean installed, int nextOffset)
         implements RaftMessage {

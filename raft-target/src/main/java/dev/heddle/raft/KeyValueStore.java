@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * <tr><td>{@code cas k a b}</td><td>{@code ok} if the value was {@code a} and now is {@code b}, else
  * {@code failed}</td></tr>
  * <tr><td>{@code delete k}</td><td>{@code ok}, or {@code none} if there was no value</td></tr>
- * <tr><td>{@code get k}, also as a question</td><td>the value, or {@code none}</td></tr>
+ * <tr><td>{@code get k}, also as a query</td><td>the value, or {@code none}</td></tr>
  * </table>
  */
 public final class KeyValueStore implements StateMachine {

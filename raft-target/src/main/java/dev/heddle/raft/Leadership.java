@@ -9,8 +9,8 @@ import java.util.List;
  * @param rounds the leader's heartbeat rounds
  * @param reads the unanswered reads, the oldest first
  * @param transferTo the server to which the leadership is being transferred, or null
- * @param timeoutNowSent true if the leader has ever told a server to stand for election at once
- * @param heard the servers that have answered since the last quorum check, as bits
+ * @param timeoutNowSent true if the leader has sent {@link TimeoutNow} in this term
+ * @param heard the servers that have answered since the last quorum check, as a bit mask
  * @param catchUp the new servers that are being brought up to date, or null
  */
 record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean timeoutNowSent, long heard,
@@ -21,14 +21,14 @@ record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean ti
     /**
      * A client's read.
      *
-     * @param ticket the ticket under which it is answered
-     * @param round the heartbeat round that must confirm the read, 0 while the read waits for a committed entry of
-     *     the leader's term
+     * @param ticket the number that identifies the request
+     * @param round the heartbeat round that must confirm the read, 0 while the read waits for a committed entry of the
+     *     leader's term
      */
     record Read(long ticket, long round) {
     }
 
-    /** Returns the round to include in calls, or 0 if no read or lease needs it. */
+    /** Returns the heartbeat round to include in AppendEntries, or 0 if no read or lease needs confirmation. */
     long tag(boolean leases) {
         return leases || !reads.isEmpty() ? rounds.current() : 0;
     }
@@ -60,7 +60,7 @@ record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean ti
         return heard == this.heard ? this : new Leadership(rounds, reads, transferTo, timeoutNowSent, heard, catchUp);
     }
 
-    /** Returns the servers that receive entries but are not members yet, as bits. */
+    /** Returns the servers that receive entries but are not members yet, as a bit mask. */
     long learners() {
         return catchUp == null ? 0 : catchUp.learners();
     }

@@ -46,7 +46,7 @@ public final class Log {
         }
     }
 
-    /** The memberships among the entries, as a list with the latest first. */
+    /** A linked list of the log's membership entries, latest first. */
     private record Memberships(long index, Membership membership, Memberships older) {
 
         static Memberships and(Memberships older, long index, Entry entry) {
@@ -103,12 +103,17 @@ public final class Log {
         return length == 0 ? baseTerm() : slots.entries[length - 1].term();
     }
 
-    /** Returns the term at an index from {@link #baseIndex()} to {@link #lastIndex()}; 0 at index 0. */
+    /**
+     * Returns the term at {@code index}, which must be between {@link #baseIndex()} and {@link #lastIndex()},
+     * inclusive. Index 0 has term 0.
+     */
     public long termAt(long index) {
         return index == baseIndex ? baseTerm() : entryAt(index).term();
     }
 
-    /** Returns the entry at an index after {@link #baseIndex()} up to {@link #lastIndex()}. */
+    /**
+     * Returns the entry at {@code index}, which must be above {@link #baseIndex()} and at most {@link #lastIndex()}.
+     */
     public Entry entryAt(long index) {
         if (index <= baseIndex || index > lastIndex()) {
             throw new IllegalStateException("no entry at index " + index + " of a log of entries from "
@@ -135,7 +140,10 @@ public final class Log {
         return memberships == null ? baseIndex : memberships.index;
     }
 
-    /** Returns the latest membership up to an index from {@link #baseIndex()} on, or null if there is none. */
+    /**
+     * Returns the membership in effect at {@code index}, or null if the log has none up to that index. The index must
+     * be at least {@link #baseIndex()}.
+     */
     public Membership membershipAt(long index) {
         return membershipUpTo(Memberships.upTo(memberships, index));
     }
@@ -163,7 +171,7 @@ public final class Log {
         return new Log(snapshot, target, length + 1, Memberships.and(memberships, lastIndex() + 1, entry));
     }
 
-    /** Returns this log with the given entries appended, without the first {@code skip} of them. */
+    /** Returns this log with all but the first {@code skip} of the given entries appended. */
     public Log appendAll(Entries entries, int skip) {
         int count = entries.size() - skip;
         if (count <= 0) {
@@ -194,8 +202,8 @@ public final class Log {
     }
 
     /**
-     * Returns this log with a snapshot in place of the entries it covers; later entries are kept. Returns the same
-     * instance if its own snapshot covers as much.
+     * Returns this log with a snapshot in place of the entries it covers; later entries are kept. Returns this instance
+     * if the given snapshot is not newer than the current snapshot.
      */
     public Log startingWith(Snapshot newer) {
         if (newer.lastIndex() <= baseIndex) {

@@ -25,7 +25,7 @@ public record Membership(List<String> servers, List<String> next) implements Log
         return new Membership(servers, List.of());
     }
 
-    /** Returns true if this is the joint membership of a change in progress (Cold,new). */
+    /** Returns true if this is the joint membership of a change in progress (C<sub>old,new</sub>). */
     public boolean joint() {
         return !next.isEmpty();
     }
@@ -35,7 +35,7 @@ public record Membership(List<String> servers, List<String> next) implements Log
         return new Membership(servers, target);
     }
 
-    /** Returns the membership that follows this joint one after it has been committed (Cnew). */
+    /** Returns the membership that follows this joint one after it has been committed (C<sub>new</sub>). */
     public Membership settled() {
         return of(next);
     }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first phase of a membership change (§6). New servers are brought up to date without a vote first, because a
- * majority that includes them would have to wait for them (thesis §4.2.1).
+ * The first phase of a membership change (§6). New servers first catch up as non-voting members, so that they do not
+ * delay commits once they count towards a majority (thesis §4.2.1).
  *
  * <p>The change begins after the first round that takes less than an election timeout. It is abandoned after
  * {@link #MAX_ROUNDS} slower rounds, or if a new server does not answer within an election timeout.
@@ -53,7 +53,7 @@ final class MembershipChanges {
         return replication.append(leader, first, nowNanos, effects);
     }
 
-    /** Handles a server's reply to a call of this term. */
+    /** Advances the catch-up phase after a new server has replied in the current term. Ignores other replies. */
     RaftState answered(RaftState leader, RaftMessage reply, long nowNanos, Effects effects) {
         CatchUp catchUp = leader.leadership().catchUp();
         if (catchUp == null || reply.term() < leader.currentTerm() || !catchUp.has(cluster.position(reply.from()))) {
@@ -71,7 +71,7 @@ final class MembershipChanges {
                 : giveUp(leader, names(heard.learners()) + " did not catch up in " + MAX_ROUNDS + " rounds", effects);
     }
 
-    /** Handles an election timeout at the leader. */
+    /** Marks the current catch-up round as slow, or abandons the change if a new server has stopped replying. */
     RaftState electionTimeout(RaftState leader, Effects effects) {
         CatchUp catchUp = leader.leadership().catchUp();
         if (catchUp == null) {

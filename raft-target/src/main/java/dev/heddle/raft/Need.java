@@ -5,9 +5,9 @@ package dev.heddle.raft;
  * append.
  */
 public enum Need {
-    /** Servers ask for pre-votes before they stand for election (thesis §9.6). */
+    /** Servers request pre-votes before they start an election (thesis §9.6). */
     PRE_VOTE,
-    /** Leaders that reach no majority step down (thesis §6.2). */
+    /** A leader steps down if it cannot reach a majority (thesis §6.2). */
     CHECK_QUORUM,
     /** Leaders answer reads under a lease (thesis §6.4.1). */
     LEASE,
@@ -19,11 +19,11 @@ public enum Need {
     MEMBERSHIP_CHANGES,
     /** A cluster of two servers. */
     TWO_SERVERS,
-    /** A cluster of three servers, in which one forgetful server can complete a second majority. */
+    /** A cluster of three servers, in which two majorities can overlap in a single server. */
     THREE_SERVERS,
     /** A cluster of five servers, in which two can hold entries that no majority has. */
     FIVE_SERVERS,
-    /** Messages overtake each other. */
+    /** The network reorders messages. */
     REORDERING,
     /** Handlers throw, and a supervisor restarts their server. */
     EXCEPTIONS

@@ -6,7 +6,7 @@ package dev.heddle.raft;
  */
 public record OpenSession() implements LogCommand {
 
-    /** Returns a hash code that is equal in every JVM, which records do not guarantee. */
+    /** Returns a hash code that is stable across JVMs, which records do not guarantee. */
     @Override
     public int hashCode() {
         return 1;

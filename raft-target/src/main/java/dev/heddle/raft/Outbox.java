@@ -73,7 +73,6 @@ final class Outbox implements Effects {
         return messages[number];
     }
 
-    /** Returns true if any timer was changed. */
     boolean timersChanged() {
         return timersChanged;
     }

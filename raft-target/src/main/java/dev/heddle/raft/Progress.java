@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * A leader's view of each server's log (Figure 2, volatile state on leaders): {@code nextIndex}, the next entry to
- * send; {@code matchIndex}, the last entry known to be replicated; and the offset of the next part for a server that
+ * send; {@code matchIndex}, the last entry known to be replicated; and the offset of the next chunk for a server that
  * is being sent a snapshot (§7). Servers are numbered by their position in the cluster; immutable.
  */
 public final class Progress {
@@ -27,7 +27,6 @@ public final class Progress {
         return new Progress(indexes);
     }
 
-    /** Returns the number of servers. */
     public int servers() {
         return indexes.length / PER_SERVER;
     }
@@ -44,25 +43,25 @@ public final class Progress {
         return (int) indexes[PER_SERVER * server + 2];
     }
 
-    /** Records that a server's log equals the leader's up to an index. Neither of its indexes goes back. */
+    /** Records that a server's log matches the leader's up to an index. Never decreases nextIndex or matchIndex. */
     Progress acknowledged(int server, long matchIndex) {
         long next = Math.max(nextIndex(server), matchIndex + 1);
         long match = Math.max(matchIndex(server), matchIndex);
         return with(server, next, match);
     }
 
-    /** Moves nextIndex back by one after a mismatch, but not to or below matchIndex. */
+    /** Decrements nextIndex after a mismatch, keeping it above matchIndex. */
     Progress backedUp(int server) {
         return backedUpTo(server, nextIndex(server) - 1);
     }
 
-    /** Moves nextIndex back to an index after a mismatch, by at least one, but not to or below matchIndex. */
+    /** Lowers nextIndex to {@code index} after a mismatch, and by at least one, keeping it above matchIndex. */
     Progress backedUpTo(int server, long index) {
         long match = matchIndex(server);
         return with(server, Math.max(match + 1, Math.min(nextIndex(server) - 1, index)), match);
     }
 
-    /** Records the offset of the next part of the snapshot that a server needs. */
+    /** Records the offset of the next snapshot chunk that a server needs. */
     Progress snapshotFrom(int server, int offset) {
         if (offset == snapshotOffset(server)) {
             return this;

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The Raft algorithm of one server, as a function from a state and an input to the next state and its effects. It has
- * no state of its own and reads no clock: {@code nowNanos} is the server's time, of which only differences matter.
+ * no state of its own and reads no clock: {@code nowNanos} is the server's monotonic time, with an arbitrary origin.
  *
  * <p>This class dispatches inputs to {@link Elections}, {@link Replication} (leaders), {@link Following} (followers),
  * {@link Snapshots}, {@link Reads}, {@link MembershipChanges} and {@link Terms}.
@@ -24,7 +24,6 @@ public final class Raft {
     private final Elections elections;
     private final MembershipChanges changes;
 
-    /** Creates the algorithm of one server. */
     public Raft(RaftSetup setup) {
         this.cluster = new ServerPositions(setup);
         this.rules = setup.rules();
@@ -93,14 +92,14 @@ public final class Raft {
     }
 
     /**
-     * Appends a client's command (§5.3). Returns the same state if this server does not lead or is transferring its
-     * leadership.
+     * Appends a client's command (§5.3). Returns {@code state} unchanged if this server is not the leader or is
+     * transferring its leadership.
      */
     public RaftState command(RaftState state, ClientCommand command, long nowNanos, Effects effects) {
         return takesCommands(state) ? replication.append(state, command, nowNanos, effects) : state;
     }
 
-    /** Opens a session (thesis §6.3). Returns the same state if this server does not take commands. */
+    /** Opens a session (thesis §6.3). Returns {@code state} unchanged if this server does not accept commands. */
     public RaftState openSession(RaftState state, long nowNanos, Effects effects) {
         return takesCommands(state) ? replication.append(state, new OpenSession(), nowNanos, effects) : state;
     }
@@ -135,8 +134,8 @@ public final class Raft {
     }
 
     /**
-     * Begins a membership change if this server leads and the change is possible (§6). It is answered through
-     * {@link Effects#answer}: at once, or after new servers have been brought up to date.
+     * Begins a membership change if this server is the leader and the change is possible (§6). The request is answered
+     * through {@link Effects#answer}: at once, or after new servers have been brought up to date.
      */
     public RaftState changeMembership(
             RaftState state, ChangeMembership change, long ticket, long nowNanos, Effects effects) {
@@ -148,14 +147,17 @@ public final class Raft {
         return changes.begin(state, change, ticket, nowNanos, effects);
     }
 
-    /** Returns why the leadership cannot be transferred to this server, or null if it can. */
+    /** Returns the reason for refusing the transfer, or null if its target is valid. */
     public String refusal(RaftState state, TransferLeadership transfer) {
         boolean possible = !transfer.to().equals(cluster.self())
                 && cluster.membership(state.log().membership()).contains(transfer.to());
         return possible ? null : "the leadership goes to another member, not to " + transfer.to();
     }
 
-    /** Transfers the leadership (thesis §3.10). Returns the same state if this server does not lead or refuses. */
+    /**
+     * Starts a leadership transfer (thesis §3.10). Returns {@code state} unchanged if this server is not the leader or
+     * the target is invalid.
+     */
     public RaftState transferLeadership(RaftState state, TransferLeadership transfer, Effects effects) {
         return state.role() == Role.LEADER && refusal(state, transfer) == null
                 ? replication.transfer(

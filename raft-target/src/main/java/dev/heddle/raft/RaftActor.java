@@ -49,7 +49,10 @@ public final class RaftActor extends AbstractActorWithTimers {
         return Props.create(RaftActor.class, () -> new RaftActor(config));
     }
 
-    /** Returns the server's state, or null before the actor has started. Must be called between two messages. */
+    /**
+     * Returns the server's state, or null before the actor has started. Must not be called while the actor is
+     * processing a message.
+     */
     public RaftState state() {
         return state;
     }
@@ -85,7 +88,7 @@ public final class RaftActor extends AbstractActorWithTimers {
         return receiveBuilder().matchAny(this::handle).build();
     }
 
-    /** Returns the time of the server's own clock, which is read only if a feature needs it. */
+    /** Returns the server's local time, or 0 if no enabled feature needs a clock. */
     private long nowNanos() {
         return needsClock ? System.nanoTime() : 0;
     }
@@ -159,7 +162,7 @@ public final class RaftActor extends AbstractActorWithTimers {
         }
     }
 
-    /** Persists the state of a step and adopts it. Stops the server if the storage fails. */
+    /** Persists and adopts the new state. Stops the server and returns false if the storage fails. */
     private boolean makeDurable(RaftState before, RaftState after) {
         if (after == before) {
             return true;
@@ -174,7 +177,7 @@ public final class RaftActor extends AbstractActorWithTimers {
         }
     }
 
-    /** Stops this server before any effect of the step, because a failed write may have been partly done. */
+    /** Stops this server and discards the step's effects, because the state may be only partially written. */
     private void stop(StorageException reason) {
         outbox.clear();
         getContext().getSystem().log().error(reason, "{} stops because its storage failed", config.self());
@@ -217,9 +220,7 @@ public final class RaftActor extends AbstractActorWithTimers {
         return Duration.ofMillis(electionMinMillis + random.nextInt(electionSpreadMillis + 1));
     }
 
-    /**
-     * Applies what has been committed: a snapshot if the log begins after the applied entries, and then the entries.
-     */
+    /** Applies newly committed entries, first restoring the snapshot if it is ahead of the state machine. */
     private void apply(long alreadyApplied, RaftState after) {
         Log log = after.log();
         if (log.baseIndex() > alreadyApplied) {

@@ -10,9 +10,8 @@ import java.util.function.Supplier;
  *
  * @param self the name of this server
  * @param servers the names of all servers, including this one, in the same order on every server
- * @param peers finds a server's actor by name for each message; returns null if the server has no actor now, and the
- *     message is lost
- * @param storage the stable storage, which a restarted actor must receive again
+ * @param peers looks up a server's actor by name on every send; if it returns null, the message is dropped
+ * @param storage the stable storage, which must be reused when the actor restarts
  * @param stateMachine creates a new state machine each time the actor starts
  * @param timing the timeouts and intervals
  * @param rules the algorithm's decisions

@@ -3,19 +3,19 @@ package dev.heddle.raft;
 import java.time.Duration;
 
 /**
- * The features beyond Figure 2, all off by default. All servers of a cluster must use the same ones.
+ * The features beyond Figure 2, all off by default. All servers of a cluster must use the same features.
  *
- * @param preVote true if a server asks for pre-votes before it stands for election (thesis §9.6)
- * @param checkQuorum true if a leader steps down after an election timeout without replies from a majority, and
- *     servers that hear from a leader ignore vote requests (§6, thesis §6.2)
- * @param fastBackup true if a refused AppendEntries contains a hint at the first difference between the logs, so that
- *     the leader can skip a whole term (§5.3)
+ * @param preVote true if a server asks for pre-votes before it starts an election (thesis §9.6)
+ * @param checkQuorum true if a leader steps down after an election timeout without replies from a majority, and servers
+ *     that hear from a leader ignore vote requests (§6, thesis §6.2)
+ * @param fastBackup true if the reply to a rejected AppendEntries contains a hint at the first difference between the
+ *     logs, so that the leader can skip a whole term (§5.3)
  * @param lease the settings for reads under a leader's lease
  * @param compactEvery the number of applied entries after which a server takes a snapshot (§7); 0 for never
  * @param snapshotChunk the maximum number of characters of a snapshot in one InstallSnapshot
  * @param maxSessions the maximum number of client sessions (thesis §6.3). With a limit, clients open sessions
- *     explicitly, and the least recently used one is evicted. With 0, there is no limit, and a session begins with
- *     its first command.
+ *     explicitly, and the least recently used one is evicted. With 0, there is no limit, and a session begins with its
+ *     first command.
  */
 public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBackup, Lease lease, int compactEvery,
         int snapshotChunk, int maxSessions) {
@@ -39,18 +39,18 @@ public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBac
 
         static final Lease OFF = new Lease(false, Duration.ZERO);
 
-        /** Returns leases that allow for this much clock drift. */
+        /** Returns settings that enable leases and tolerate the given clock drift. */
         public static Lease allowing(Duration maxDrift) {
             return new Lease(true, maxDrift);
         }
     }
 
-    /** Returns the algorithm of Figure 2, without additional features. */
+    /** Returns the defaults: the basic algorithm of Figure 2, with all features off. */
     public static RaftFeatures figure2() {
         return FIGURE_2;
     }
 
-    /** Returns true if a feature needs the time. */
+    /** Returns true if an enabled feature reads the clock. */
     boolean needClock() {
         return preVote || checkQuorum || lease.on();
     }

@@ -1,8 +1,8 @@
 package dev.heddle.raft;
 
 /**
- * A call or a reply between two servers, with the sender's name and term (§5.1). Messages with equal contents have
- * equal texts. Fields of unused features are left out of the text.
+ * An RPC request or reply between two servers, with the sender's name and term (§5.1). Equal messages have equal string
+ * representations, which omit the fields of unused features.
  */
 public sealed interface RaftMessage permits RequestVote, VoteReply, AppendEntries, AppendEntriesReply,
         InstallSnapshot, InstallSnapshotReply, TimeoutNow, PrivateMessage {

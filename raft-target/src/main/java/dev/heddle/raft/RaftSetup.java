@@ -35,7 +35,7 @@ public record RaftSetup(String self, List<String> servers, List<String> members,
         }
     }
 
-    /** Returns the algorithm of Figure 2 with all servers as members and the standard timing. */
+    /** Returns a setup for the algorithm of Figure 2 with all servers as members and the standard timing. */
     public static RaftSetup figure2(String self, List<String> servers, Rules rules) {
         return new RaftSetup(self, servers, servers, RaftFeatures.figure2(), RaftTiming.standard(), rules);
     }

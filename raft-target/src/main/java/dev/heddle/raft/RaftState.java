@@ -14,8 +14,8 @@ import java.util.Objects;
  * @param role the server's role
  * @param leader the leader of the current term, or null if unknown
  * @param votes the votes that a candidate has received, including its own; none for other roles
- * @param unanswered the servers that have not answered a call (§5.1), as bits by position
- * @param progress nextIndex and matchIndex of each server; outdated unless this server leads
+ * @param unanswered the servers that have not replied to an RPC (§5.1), as a bit mask of positions
+ * @param progress nextIndex and matchIndex of each server; outdated unless this server is the leader
  * @param beyond the state beyond Figure 2
  */
 public record RaftState(
@@ -41,7 +41,7 @@ public record RaftState(
                 Role.FOLLOWER, null, none, 0, Progress.startingAt(1, servers), ExtensionState.NOTHING);
     }
 
-    /** Returns true if the peer at this position has not answered a call. */
+    /** Returns true if a reply from the peer at this position is outstanding. */
     boolean awaits(int peer) {
         return (unanswered & 1L << peer) != 0;
     }
@@ -100,13 +100,15 @@ public record RaftState(
                 log, commitIndex, lastApplied, role, leader, votes, unanswered, progress, beyond);
     }
 
-    /** Returns this state with another log. */
     public RaftState withLog(Log log) {
         return log == this.log ? this : new RaftState(currentTerm, votedFor, log, commitIndex,
                 lastApplied, role, leader, votes, unanswered, progress, beyond);
     }
 
-    /** Returns this state with a higher commit index and everything up to it applied (Figure 2, "All servers"). */
+    /**
+     * Returns this state with commitIndex and lastApplied advanced to {@code index} (Figure 2, "All servers"). Never
+     * decreases either index.
+     */
     RaftState withCommitIndex(long index) {
         return index <= commitIndex ? this : new RaftState(currentTerm, votedFor, log, index,
                 Math.max(index, lastApplied), role, leader, votes, unanswered, progress, beyond);
@@ -116,7 +118,6 @@ public record RaftState(
         return withProgress(progress, unanswered);
     }
 
-    /** Returns this state with other progress. */
     public RaftState withProgress(Progress progress) {
         return withProgress(progress, unanswered);
     }
@@ -135,7 +136,7 @@ public record RaftState(
         return withBeyond(beyond.withLeadership(leadership));
     }
 
-    /** Returns a hash code that is equal in every JVM, which records with enum components do not guarantee. */
+    /** Returns a hash code that is stable across JVMs, which records with enum components do not guarantee. */
     @Override
     public int hashCode() {
         int hash = Long.hashCode(currentTerm);

@@ -4,9 +4,9 @@ package dev.heddle.raft;
 public enum RaftTimer {
     /** Expires once, after a random time without contact from a leader or a granted vote (§5.2). */
     ELECTION("ElectionTimeout"),
-    /** Expires periodically while the server leads (§5.2). */
+    /** Expires periodically while the server is the leader (§5.2). */
     HEARTBEAT("Heartbeat"),
-    /** Expires periodically while a candidate or leader may have unanswered calls (§5.1). */
+    /** Expires periodically while a candidate or leader may have unanswered RPCs (§5.1). */
     RETRY("Retry");
 
     private final String text;

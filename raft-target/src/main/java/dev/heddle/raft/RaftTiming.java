@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param electionMin the shortest election timeout
  * @param electionMax the longest election timeout
  * @param heartbeat the interval between a leader's heartbeats
- * @param retry the interval between retries of an unanswered call
+ * @param retry the interval between retries of an unanswered RPC
  */
 public record RaftTiming(Duration electionMin, Duration electionMax, Duration heartbeat, Duration retry) {
 

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads without a log entry (thesis §6.4). A leader that has committed an entry of its term answers a read after a
- * majority has confirmed its leadership, or at once if it holds a lease.
+ * Read-only queries that bypass the log (thesis §6.4). A leader that has committed an entry of its term answers a read
+ * after a majority has confirmed its leadership, or at once if it holds a lease.
  */
 final class Reads {
 
@@ -59,7 +59,7 @@ final class Reads {
                 reads.stream().map(read -> read.round() == 0 ? new Read(read.ticket(), round) : read).toList()));
     }
 
-    /** Records that a server has answered a call of this round. */
+    /** Records a server's reply to the given heartbeat round. */
     RaftState answered(RaftState leader, int peer, long round) {
         Leadership leadership = leader.leadership();
         return round == 0 ? leader
@@ -93,8 +93,8 @@ final class Reads {
 
     /**
      * Returns true if the leader holds a lease: servers that answered a round vote for no other candidate until an
-     * election timeout after the round began (thesis §6.4.1). A leader that has told another server to stand for
-     * election has no lease, because that candidate's vote requests are not ignored.
+     * election timeout after the round began (thesis §6.4.1). A leader that has sent {@link TimeoutNow} has no lease,
+     * because servers may vote for the transfer target immediately.
      */
     private boolean holdsLease(RaftState leader, long nowNanos) {
         Leadership leadership = leader.leadership();

@@ -1,6 +1,6 @@
 package dev.heddle.raft;
 
-/** The contents of a server's storage at its start; {@code votedFor} is null if the server had not voted. */
+/** The persistent state that a server reads at startup. {@code votedFor} is null if the server had not voted. */
 public record Recovered(long currentTerm, String votedFor, Log log) {
 
     /** Returns the contents of an empty storage. */
@@ -8,7 +8,7 @@ public record Recovered(long currentTerm, String votedFor, Log log) {
         return new Recovered(0, null, Log.empty());
     }
 
-    /** Returns these contents after one more journal record. */
+    /** Returns this state with the journal record applied. */
     public Recovered and(JournalRecord record) {
         if (record instanceof TermAndVote vote) {
             return new Recovered(vote.term(), vote.votedFor(), log);

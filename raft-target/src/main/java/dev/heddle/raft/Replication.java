@@ -22,9 +22,9 @@ final class Replication {
     }
 
     /**
-     * Begins a leadership with a heartbeat (§5.2) and completes a membership change that an earlier leader left
-     * unfinished. Entries of earlier terms cannot be committed by counting replicas (§5.4.2), so the leader appends
-     * an entry of its own term.
+     * Sends a new leader's initial heartbeat (§5.2) and resumes any unfinished membership change. If the latest
+     * membership is uncommitted, appends a no-op, because entries of earlier terms cannot be committed by counting
+     * replicas (§5.4.2).
      */
     RaftState begin(RaftState elected, long nowNanos, Effects effects) {
         RaftState leader = heartbeat(elected, nowNanos, effects);
@@ -35,13 +35,13 @@ final class Replication {
         return latest != null && latest.joint() ? append(leader, latest.settled(), nowNanos, effects) : leader;
     }
 
-    /** Sends empty AppendEntries to all peers, which prevents them from standing for election (§5.2). */
+    /** Sends empty AppendEntries to all peers, which prevents them from starting an election (§5.2). */
     RaftState heartbeat(RaftState leader, long nowNanos, Effects effects) {
         RaftState begun = features.lease().on() ? reads.nextRound(leader, nowNanos) : leader;
         return call(begun, peers(begun), 0, effects);
     }
 
-    /** Repeats calls that have not been answered in time (§5.1). */
+    /** Retries RPCs that have not been answered in time (§5.1). */
     RaftState retry(RaftState leader, Effects effects) {
         return call(leader, leader.unanswered() & peers(leader), Raft.MAX_ENTRIES_PER_CALL, effects);
     }
@@ -74,9 +74,7 @@ final class Replication {
         return call(leader, lagging, Raft.MAX_ENTRIES_PER_CALL, effects);
     }
 
-    /**
-     * Sends AppendEntries or a part of the snapshot to these peers. Peers with the same nextIndex share one message.
-     */
+    /** Sends AppendEntries or a snapshot chunk to these peers. Peers with the same nextIndex share one message. */
     private RaftState call(RaftState leader, long peers, int maxEntries, Effects effects) {
         AppendEntries call = null;
         for (long left = peers; left != 0; left &= left - 1) {
@@ -145,7 +143,10 @@ final class Replication {
         return leader.progress().backedUpTo(peer, hasTerm ? last + 1 : conflict.index());
     }
 
-    /** Sends the next part of the snapshot after a new part has arrived, and ignores repeated replies (§7). */
+    /**
+     * Handles a reply to InstallSnapshot (§7). Resumes log replication if the snapshot is installed. Otherwise sends
+     * the next chunk only if the follower has made progress, so duplicate replies cause no traffic.
+     */
     RaftState installSnapshotReply(RaftState state, InstallSnapshotReply reply, long nowNanos, Effects effects) {
         if (state.role() != Role.LEADER || reply.term() < state.currentTerm()) {
             return state;
@@ -163,8 +164,8 @@ final class Replication {
     }
 
     /**
-     * Sends missing entries to a server. If none are missing and the leadership is being transferred to this server,
-     * tells it to stand for election (thesis §3.10).
+     * Sends a peer its missing entries. If the peer is up to date and is the target of a leadership transfer, sends
+     * {@link TimeoutNow} instead (thesis §3.10).
      */
     private RaftState goOnWith(RaftState leader, int peer, Effects effects) {
         if (leader.log().lastIndex() >= leader.progress().nextIndex(peer)) {
@@ -178,14 +179,14 @@ final class Replication {
         return call(leader, ServerPositions.bit(peer) & peers(leader), Raft.MAX_ENTRIES_PER_CALL, effects);
     }
 
-    /** Calls these servers at once, even if they lack no entries. */
+    /** Sends AppendEntries or a snapshot chunk to the given servers immediately, even if they are up to date. */
     RaftState callAll(RaftState leader, long servers, Effects effects) {
         return call(leader, servers, Raft.MAX_ENTRIES_PER_CALL, effects);
     }
 
     /**
-     * Brings the next leader up to date and tells it to stand for election (thesis §3.10). Until then, no commands
-     * are accepted.
+     * Brings the transfer target up to date, then sends it {@link TimeoutNow} (thesis §3.10). The leader accepts no
+     * commands during the transfer.
      */
     RaftState transfer(RaftState leader, String to, Effects effects) {
         effects.arm(RaftTimer.ELECTION);
@@ -234,7 +235,10 @@ final class Replication {
         return state.role() == Role.LEADER ? advanceCommitIndex(state, nowNanos, effects) : state;
     }
 
-    /** Commits what a majority stores, if the last such entry is of the current term (Figure 2, leaders; §5.4.2). */
+    /**
+     * Advances commitIndex to the last entry replicated on a majority, if that entry is from the current term
+     * (Figure 2, leaders; §5.4.2).
+     */
     private RaftState advanceCommitIndex(RaftState leader, long nowNanos, Effects effects) {
         if (leader.commitIndex() >= leader.log().lastIndex()) {
             return leader;
@@ -248,9 +252,9 @@ final class Replication {
     }
 
     /**
-     * Acts on a newly committed index. After a joint membership, the new one is appended (§6). A leader that is not a
-     * member steps down once the new membership is committed. Reads that waited for a committed entry begin (thesis
-     * §6.4).
+     * Continues the work that was waiting for a commit. Appends the new membership once the joint membership is
+     * committed, steps down once this leader's removal is committed (§6), or starts a heartbeat round for pending reads
+     * (thesis §6.4).
      */
     private RaftState committed(RaftState leader, long nowNanos, Effects effects) {
         Membership latest = leader.log().membership();

@@ -4,15 +4,14 @@ package dev.heddle.raft;
 public record RequestVote(long term, String candidate, long lastLogIndex, long lastLogTerm, Purpose purpose)
         implements RaftMessage {
 
-    /** The purpose of a vote request. */
     public enum Purpose {
         /** Requests a vote for an election in this term. */
         ELECTION("election"),
-        /** Asks if an election in this term could succeed; binds no server (thesis §9.6). */
+        /** Asks if an election in this term could succeed, without changing the receiver's state (thesis §9.6). */
         PRE_VOTE("pre-vote"),
         /**
-         * Requests a vote after a leadership transfer; servers must not ignore it because they hear a leader (thesis
-         * §3.10).
+         * Requests a vote during a leadership transfer. Servers handle this request even if they have recently heard
+         * from a leader (thesis §3.10).
          */
         TRANSFER("transfer");
 

@@ -5,7 +5,7 @@ public enum Role {
     FOLLOWER("Follower"),
     CANDIDATE("Candidate"),
     LEADER("Leader"),
-    /** A follower that asks for pre-votes before it stands for election (thesis §9.6). */
+    /** A follower that asks for pre-votes before it starts an election (thesis §9.6). */
     PRE_CANDIDATE("PreCandidate");
 
     private final String text;

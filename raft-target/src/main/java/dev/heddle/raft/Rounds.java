@@ -38,7 +38,7 @@ final class Rounds {
         return new Rounds(current + 1, answered, begun);
     }
 
-    /** Records that a server answered a call of this round, and therefore followed the leader after the round began. */
+    /** Records a server's reply to a round, which proves that it still followed this leader after the round began. */
     Rounds answered(int server, long round) {
         if (round <= answered[server]) {
             return this;

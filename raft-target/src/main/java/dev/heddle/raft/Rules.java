@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The decisions of the Raft algorithm, one method each, with the wrong answer of each {@link Bug} beside the right
- * one. Section numbers refer to the extended Raft paper unless the thesis is named.
+ * The decisions of the Raft algorithm, one method each. A method contains both the correct behaviour and the faulty
+ * behaviour of each {@link Bug} that affects it. Section numbers refer to the extended Raft paper unless the thesis is
+ * named.
  *
- * <p>Tests override a method to make a mistake that is not among the listed bugs.
+ * <p>Tests override a method to inject a bug that is not listed.
  */
 public class Rules {
     private static final Rules CORRECT = new Rules(Set.of());
@@ -51,10 +52,10 @@ public class Rules {
     }
 
     /**
-     * Returns true if a server votes for a candidate: one vote a term, first come first served (§5.2), and only for a
-     * log that is as up to date as its own (§5.4.1).
+     * Returns true if a server votes for a candidate. A server votes for at most one candidate per term, first come
+     * first served (§5.2), and only if the candidate's log is at least as up to date as its own (§5.4.1).
      *
-     * @param steppedDown true if this very call made the server step down as leader or candidate
+     * @param steppedDown true if this request made the server step down as leader or candidate
      */
     public boolean grantsVote(RaftState state, RequestVote call, boolean steppedDown) {
         if (steppedDown && has(Bug.STEP_DOWN_GRANTS)) {
@@ -65,7 +66,7 @@ public class Rules {
                 && isUpToDate(call, state.log());
     }
 
-    /** Returns true if a server grants a pre-vote, which binds no server (thesis §9.6). */
+    /** Returns true if a server grants a pre-vote, which does not commit it to a real vote (thesis §9.6). */
     public boolean grantsPreVote(RaftState state, RequestVote call, boolean hearsLeader) {
         if (state.role() != Role.FOLLOWER && has(Bug.PREVOTE_DEADLOCK)) {
             return false;
@@ -82,14 +83,14 @@ public class Rules {
                 || call.lastLogTerm() == log.lastTerm() && call.lastLogIndex() >= log.lastIndex();
     }
 
-    /** Returns the follower that a server becomes in a newer term (§5.1). */
+    /** Returns the state of a server that has become a follower in a newer term (§5.1). */
     public RaftState enterTerm(RaftState before, RaftState follower) {
         return before.role() == Role.LEADER && has(Bug.COMMITTED_LOST_ON_STEPDOWN)
                 ? follower.withLog(follower.log().truncateFrom(follower.commitIndex() + 1))
                 : follower;
     }
 
-    /** Returns true if a server asks for pre-votes before it stands for election (thesis §9.6). */
+    /** Returns true if a server asks for pre-votes before it starts an election (thesis §9.6). */
     public boolean asksForPreVotes(boolean preVote) {
         return preVote && !has(Bug.NO_PREVOTE_LIVELOCK);
     }
@@ -119,14 +120,14 @@ public class Rules {
         return leader.withProgress(Progress.startingAt(leader.log().lastIndex() + 1, leader.progress().servers()));
     }
 
-    /** Returns true if a follower's log has the entry before those that a leader sent (AppendEntries 2). */
+    /** Returns true if a follower's log passes the consistency check (Figure 2, AppendEntries rule 2). */
     public boolean hasPreviousEntry(Log log, long prevLogIndex, long prevLogTerm) {
         return prevLogIndex <= 1 && has(Bug.RAFT_58B) || log.matches(prevLogIndex, prevLogTerm);
     }
 
     /**
      * Adds a leader's entries to a follower's log: truncates only at a conflict, and appends the entries that are
-     * missing (AppendEntries 3 and 4). Returns the same instance if the log has them all.
+     * missing (Figure 2, AppendEntries rules 3 and 4). Returns {@code log} itself if it already contains all entries.
      */
     public Log merge(Log log, long prevLogIndex, Entries entries, long commitIndex) {
         long previous = prevLogIndex == 0 && has(Bug.APPEND_ZERO_AFTER_COMPACTION) ? log.baseIndex() : prevLogIndex;
@@ -151,13 +152,13 @@ public class Rules {
         return log;
     }
 
-    /** Returns the highest index that a majority stores: of n servers, the (n/2+1)-th largest. Sorts the array. */
+    /** Returns the highest index replicated on a majority: the (n/2+1)-th largest of n values. Sorts the array. */
     public long majorityIndex(long[] matchIndexes) {
         Arrays.sort(matchIndexes);
         return has(Bug.RAFT_42) ? mostFrequent(matchIndexes) : matchIndexes[(matchIndexes.length - 1) / 2];
     }
 
-    /** Returns the most frequent number; of several equally frequent ones, the highest. */
+    /** Returns the most frequent value, or the highest such value if there is a tie. */
     private static long mostFrequent(long[] sorted) {
         long mostFrequent = 0;
         int most = 0;
@@ -172,13 +173,13 @@ public class Rules {
         return mostFrequent;
     }
 
-    /** Returns true if a leader commits an entry of this term because a majority stores it (§5.4.2). */
+    /** Returns true if a leader may commit an entry from {@code entryTerm} by counting replicas (§5.4.2). */
     public boolean commitsByCounting(long entryTerm, long currentTerm) {
         return entryTerm == currentTerm || has(Bug.COMMIT_PRIOR_TERM);
     }
 
     /**
-     * Returns the index up to which a follower commits (AppendEntries 5).
+     * Returns the index up to which a follower commits (Figure 2, AppendEntries rule 5).
      *
      * @param lastNewIndex the last index up to which the logs are known to agree
      */
@@ -187,8 +188,8 @@ public class Rules {
     }
 
     /**
-     * Returns a call with at most {@code limit} entries for a follower whose next entry has been compacted, or null to
-     * send the snapshot (§7).
+     * Returns null, so that a follower whose next entry has been compacted receives the snapshot (§7). With
+     * {@link Bug#APPEND_AFTER_READ_ERROR}, returns a request with at most {@code limit} entries to send instead.
      */
     public AppendEntries callInsteadOfSnapshot(RaftState leader, int limit) {
         if (!has(Bug.APPEND_AFTER_READ_ERROR)) {
@@ -199,14 +200,14 @@ public class Rules {
                 log.entriesFrom(log.baseIndex() + 1, limit), leader.commitIndex());
     }
 
-    /** Returns true if a server tells the leader of an earlier term that its term is over (§5.1). */
+    /** Returns true if a server replies to a stale leader, which thereby learns the current term (§5.1). */
     public boolean answersStaleLeader() {
         return !has(Bug.PREVOTE_CHECKQUORUM);
     }
 
     // ---- stable storage (Figure 2, "Persistent state on all servers") ----
 
-    /** Writes and syncs the changes to term, vote and log before any message of the step leaves. */
+    /** Writes and syncs the changes to term, vote and log before any message of the step is sent. */
     public void persist(RaftState before, RaftState after, Storage storage) {
         if (has(Bug.RAFT_62)) {
             return;
@@ -221,7 +222,7 @@ public class Rules {
 
     // ---- snapshots and restarts (§7, Figure 13) ----
 
-    /** Returns true if a follower installs a snapshot; one that covers only committed entries is ignored. */
+    /** Returns true if a follower installs a snapshot. A snapshot that ends at or before commitIndex is ignored. */
     public boolean takesSnapshot(Log log, long snapshotLastIndex, long commitIndex) {
         return has(Bug.SNAPSHOT_OLDER_THAN_LOG)
                 ? snapshotLastIndex >= log.baseIndex()
@@ -237,7 +238,7 @@ public class Rules {
         return (agrees && !has(Bug.SNAPSHOT_OLDER_THAN_LOG) ? log : Log.empty()).startingWith(snapshot);
     }
 
-    /** Returns the membership for a snapshot of the log up to an index; null is the cluster's first. */
+    /** Returns the membership to store in a snapshot up to {@code lastIndex}, or null for the initial membership. */
     public Membership snapshotMembership(Log log, long lastIndex) {
         return log.membershipAt(has(Bug.SNAPSHOT_STALE_CONFIG) ? log.baseIndex() : lastIndex);
     }
@@ -247,7 +248,7 @@ public class Rules {
         return has(Bug.NO_REAPPLY_AFTER_RESTART) ? log.lastIndex() : log.baseIndex();
     }
 
-    // ---- changes of the membership (§6) ----
+    // ---- membership changes (§6) ----
 
     /**
      * Returns the membership whose votes a candidate needs: the latest one in its log. Null stands for the
@@ -260,7 +261,9 @@ public class Rules {
                 : log.membership();
     }
 
-    /** Returns the membership a leader replicates to: the latest in its log; null is the cluster's first. */
+    /**
+     * Returns the membership that a leader replicates to: the latest in its log, or null for the initial membership.
+     */
     public Membership leaderMembership(RaftState leader) {
         Log log = leader.log();
         boolean ofEarlierLeader = has(Bug.LEADER_IGNORES_UNCOMMITTED_CONFIG)
@@ -269,12 +272,12 @@ public class Rules {
         return ofEarlierLeader ? log.membershipAt(Math.max(log.baseIndex(), leader.commitIndex())) : log.membership();
     }
 
-    /** Returns the membership that a leader appends to begin a change: the joint one. */
+    /** Returns the joint membership that a leader appends to begin a change. */
     public Membership firstStep(Membership current, List<String> target) {
         return has(Bug.SINGLE_SERVER_CHANGE) ? oneServerTowards(current, target) : current.changingTo(target);
     }
 
-    /** Adds one server of the target or, if none is missing, removes one that is not in it. */
+    /** Adds one server from {@code target} or, if all are members, removes one server that is not in {@code target}. */
     private static Membership oneServerTowards(Membership current, List<String> target) {
         List<String> servers = new ArrayList<>(current.servers());
         for (String server : target) {
@@ -288,7 +291,7 @@ public class Rules {
     }
 
     /**
-     * Returns true if a server outside its latest membership stands for election. The cluster may need it until its
+     * Returns true if a server outside its latest membership may start an election. The cluster may need it until its
      * removal is committed (thesis §4.2.2).
      */
     public boolean removedServerStands(RaftState server) {
@@ -303,14 +306,14 @@ public class Rules {
     }
 
     /**
-     * Returns true if a command of an unknown session starts that session. If sessions are limited, it may have been
-     * evicted.
+     * Returns true if a command with an unknown session implicitly opens that session. This is unsafe if sessions are
+     * limited, because the session may have been evicted after the command was first applied.
      */
     public boolean beginsSession(boolean sessionsAreLimited) {
         return !sessionsAreLimited;
     }
 
-    /** Returns true if the entry of this term that a leader appended for a client was committed at its index. */
+    /** Returns true if the committed entry at {@code index} is the entry appended for a client in {@code term}. */
     public boolean isCommitted(Log log, long index, long term) {
         return log.matches(index, term);
     }
@@ -321,14 +324,17 @@ public class Rules {
                 || has(Bug.READ_INDEX_BEFORE_COMMIT);
     }
 
-    /** Returns true if a server's latest answer, to {@code answeredRound}, confirms a read of {@code readRound}. */
+    /** Returns true if a reply to {@code answeredRound} confirms a read that waits for {@code readRound}. */
     public boolean confirmsRead(long answeredRound, long readRound) {
         return answeredRound >= readRound
                 || has(Bug.READ_BEFORE_QUORUM)
                 || has(Bug.STALE_READ_INDEX_CONTEXT) && answeredRound > 0 && answeredRound >= readRound - 1;
     }
 
-    /** Returns how long after the start of a round answered by a majority no other leader can be elected. */
+    /**
+     * Returns the lease duration, measured from the start of a heartbeat round that a majority acknowledged. No other
+     * leader can be elected during this time.
+     */
     public long leaseNanos(long electionMinNanos, long maxDriftNanos) {
         return has(Bug.LEASE_READ_SKEW) ? electionMinNanos : electionMinNanos - maxDriftNanos;
     }
@@ -363,7 +369,7 @@ public class Rules {
         }
     }
 
-    /** A storage that syncs the previous writes instead of the current ones. */
+    /** A storage that syncs before each write instead of after it, so the latest write is never durable. */
     private record SyncsBeforeWriting(Storage storage) implements Storage {
         @Override
         public void write(JournalRecord written) {

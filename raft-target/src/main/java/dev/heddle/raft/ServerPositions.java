@@ -78,7 +78,7 @@ final class ServerPositions {
         return last.voters;
     }
 
-    /** Returns the other members of a membership, as bits. */
+    /** Returns the other members of a membership, as a bit mask. */
     long peers(Membership membership) {
         return voters(membership).all() & ~bit(selfPosition);
     }
@@ -87,7 +87,7 @@ final class ServerPositions {
         return new Voters(bits(membership.servers()), bits(membership.next()));
     }
 
-    /** Returns the positions of these servers, as bits. */
+    /** Returns the positions of these servers, as a bit mask. */
     long bits(Iterable<String> names) {
         long bits = 0;
         for (String name : names) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes a list of strings as one string: each item is followed by a line feed, and line feeds within items are
- * escaped.
+ * An encoding of a list of strings as one string. Each item is followed by a line feed; line feeds and backslashes
+ * within items are escaped.
  */
 final class SnapshotText {
 

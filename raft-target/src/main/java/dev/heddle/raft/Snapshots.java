@@ -1,6 +1,6 @@
 package dev.heddle.raft;
 
-/** Log compaction: takes snapshots, sends them in parts and installs them (§7, Figure 13). */
+/** Log compaction: takes snapshots, sends them in chunks and installs them (§7, Figure 13). */
 final class Snapshots {
 
     private final ServerPositions cluster;
@@ -27,7 +27,7 @@ final class Snapshots {
                 .withProgress(state.progress().withoutSnapshotOffsets());
     }
 
-    /** Returns the next part of the leader's snapshot for a follower. */
+    /** Returns the next chunk of the leader's snapshot for a follower. */
     InstallSnapshot nextPart(RaftState leader, int peer) {
         Snapshot snapshot = leader.log().snapshot();
         String data = snapshot.data();
@@ -37,7 +37,7 @@ final class Snapshots {
                 snapshot.membership(), offset, data.substring(offset, end), end == data.length());
     }
 
-    /** Collects the parts of the leader's snapshot, and installs it when the last part arrives (Figure 13). */
+    /** Collects the chunks of the leader's snapshot, and installs it when the last chunk arrives (Figure 13). */
     RaftState install(RaftState before, InstallSnapshot call, long nowNanos, Effects effects) {
         if (call.term() < before.currentTerm()) {
             if (rules.answersStaleLeader()) {
@@ -77,7 +77,7 @@ final class Snapshots {
                 state.currentTerm(), cluster.self(), call.lastIndex(), installed, nextOffset));
     }
 
-    /** Returns the leader's progress after a follower's reply. Replies about earlier snapshots are ignored. */
+    /** Returns the leader's progress after a follower's reply. Ignores offsets that refer to an earlier snapshot. */
     Progress learned(RaftState leader, int peer, InstallSnapshotReply reply) {
         Progress progress = leader.progress();
         if (reply.installed()) {

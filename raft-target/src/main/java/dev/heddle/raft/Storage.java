@@ -6,7 +6,7 @@ package dev.heddle.raft;
  */
 public interface Storage {
 
-    /** Appends a record to the journal. A crash may lose the record until the next {@link #sync()}. */
+    /** Appends a record to the journal. The record is not durable until the next {@link #sync()}. */
     void write(JournalRecord record);
 
     /** Makes all records written so far durable. */

@@ -2,7 +2,7 @@ package dev.heddle.raft;
 
 /**
  * Thrown if a storage operation fails. The server stops, because it must not act on state that is not durable, and a
- * failed write may have been partly done.
+ * failed write may have been partially completed.
  */
 public class StorageException extends RuntimeException {
 

@@ -1,6 +1,6 @@
 package dev.heddle.raft;
 
-/** Terms and their leaders: how a server becomes a follower, and which leader it hears from (§5.1, §5.2). */
+/** Term changes, transitions to follower, and tracking of the current leader (§5.1, §5.2). */
 final class Terms {
 
     private final String self;
@@ -27,8 +27,8 @@ final class Terms {
     }
 
     /**
-     * Returns the term that a server adopts from a message, or 0 for none: a pre-vote names a term that has not begun
-     * (thesis §9.6), and some vote requests are ignored.
+     * Returns the term to adopt from a message, or 0 for none. Returns 0 for ignored vote requests, and for pre-vote
+     * requests and grants, whose term has not begun yet (thesis §9.6).
      */
     long termOf(RaftState state, RaftMessage message, long nowNanos) {
         if (message instanceof RequestVote call) {
@@ -40,9 +40,9 @@ final class Terms {
     }
 
     /**
-     * Returns true if a server ignores a vote request because it hears from a leader, as removed servers may send
-     * such requests (§6). Requests after a leadership transfer are never ignored (thesis §3.10). A leader ignores
-     * vote requests only if it checks its quorum.
+     * Returns true if a server ignores a vote request because it has recently heard from a leader. This keeps removed
+     * servers from disrupting the cluster (§6). Requests after a leadership transfer are never ignored (thesis §3.10).
+     * A leader ignores vote requests only if CheckQuorum is enabled.
      */
     boolean disregards(RaftState state, RequestVote call, long nowNanos) {
         return (features.checkQuorum() || features.lease().on())
@@ -51,7 +51,7 @@ final class Terms {
                         state.role() == Role.LEADER ? features.checkQuorum() : hearsLeader(state, nowNanos));
     }
 
-    /** Returns true if this server leads or has heard from a leader within the shortest election timeout. */
+    /** Returns true if this server is the leader or has heard from a leader within the shortest election timeout. */
     boolean hearsLeader(RaftState state, long nowNanos) {
         return state.role() == Role.LEADER || state.beyond().heardWithin(electionMinNanos, nowNanos);
     }
@@ -72,7 +72,7 @@ final class Terms {
         return features.lease().on() ? state.withBeyond(state.beyond().heardAt(nowNanos)) : state;
     }
 
-    /** Follows the sender of a call in the current term. A candidate becomes a follower (§5.2). */
+    /** Accepts {@code leader} as the leader of the current term. A candidate becomes a follower (§5.2). */
     RaftState recogniseLeader(RaftState state, String leader, long nowNanos, Effects effects) {
         if (state.role() == Role.LEADER) {
             throw new IllegalStateException(
@@ -90,7 +90,10 @@ final class Terms {
         return state.following(null, state.votedFor(), noVotes);
     }
 
-    /** Stops the timers of a candidate or leader, and tells the waiting clients that this server no longer leads. */
+    /**
+     * Stops the retry and heartbeat timers. A leader also restarts its election timer and rejects its pending reads and
+     * any membership change that is still in the catch-up phase.
+     */
     private static void stopCalling(RaftState state, Effects effects) {
         if (state.role() == Role.FOLLOWER) {
             return;

@@ -1,6 +1,6 @@
 package dev.heddle.raft;
 
-/** A leader's request that the receiver stand for election at once (thesis §3.10). */
+/** A leader's request that the receiver start an election immediately (thesis §3.10). */
 public record TimeoutNow(long term, String leader) implements RaftMessage {
 
     @Override

@@ -3,7 +3,7 @@ package dev.heddle.raft;
 import java.util.Arrays;
 
 /**
- * The voters of a membership, as bits by position (§6).
+ * The voters of a membership, as bit masks of server positions (§6).
  *
  * @param current the servers; during a change, the old ones
  * @param next the servers after the change, 0 if there is no change

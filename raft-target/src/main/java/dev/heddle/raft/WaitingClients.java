@@ -12,7 +12,7 @@ final class WaitingClients {
     private record Waiting(long index, long term, boolean change, ActorRef client) {
     }
 
-    /** A client that waits under a ticket for a read or, if {@code read} is null, for a membership change to begin. */
+    /** A client that waits for a read or, if {@code read} is null, for a membership change to be appended. */
     private record Asker(long ticket, ClientRead read, ActorRef client) {
     }
 
@@ -53,10 +53,10 @@ final class WaitingClients {
 
     /**
      * Answers the clients whose index has been applied. An entry of another term at that index means that a later
-     * leader has replaced the client's entry, which can no longer be committed. If a snapshot from another server
-     * covers the index, the outcome is unknown and the client gets no reply.
+     * leader has replaced the client's entry, which can no longer be committed. If a snapshot covers the index, the
+     * outcome is unknown and the client gets no reply.
      *
-     * @param results the results of the commands applied in this step, the last one at the state's last applied index
+     * @param results the results of the commands applied in this step, in log order, ending at {@code lastApplied}
      */
     void answerApplied(RaftState state, AppliedState.Result[] results, ActorRef self) {
         for (Iterator<Waiting> left = waiting.iterator(); left.hasNext(); ) {
@@ -95,7 +95,7 @@ final class WaitingClients {
         return settled ? new ClientReply.Committed(index) : null;
     }
 
-    /** Answers a request that waits under a ticket, using the state machine for reads. */
+    /** Replies to the client that holds the ticket. Queries the state machine if the request is a confirmed read. */
     void answer(Outbox.Ticketed ticketed, RaftState state, AppliedState applied, ActorRef self) {
         if (ticketed.answer() instanceof Answer.Appended) {
             return;

@@ -10,7 +10,7 @@ public final class WordList implements StateMachine {
 
     private static final String APPEND = "append ";
 
-    /** The words in the format of snapshots, which are taken far more often than the words are read. */
+    /** The words, stored in snapshot format because snapshots are far more frequent than reads. */
     private String text = "";
     private int count;
 
@@ -44,7 +44,6 @@ public final class WordList implements StateMachine {
         }
     }
 
-    /** Returns the words. */
     public List<String> words() {
         return SnapshotText.split(text);
     }

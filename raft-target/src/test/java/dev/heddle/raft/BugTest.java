@@ -34,7 +34,7 @@ class BugTest {
     }
 
     @Test
-    void bugsCombineAlsoInOneDecision() {
+    void twoBugsCanAffectTheSameRule() {
         Log compacted = Log.of(A, B).startingWith(new Snapshot(1, 1, Membership.of(List.of("n1")), "a"));
         Rules both = new Rules(List.of(Bug.RAFT_66, Bug.APPEND_ZERO_AFTER_COMPACTION));
         assertEquals(List.of(2L, A), List.of(
@@ -43,7 +43,7 @@ class BugTest {
     }
 
     @Test
-    void anUnknownIdIsAnsweredWithTheKnownOnes() {
+    void anUnknownIdIsRejectedWithTheListOfKnownIds() {
         String message = assertThrows(IllegalArgumentException.class, () -> Bug.of("raft-44")).getMessage();
         assertTrue(message.startsWith("unknown bug 'raft-44' (known bugs: raft-45, "), message);
     }
@@ -55,7 +55,7 @@ class BugTest {
     }
 
     @Test
-    void raft46RegardsAnswersOfEarlierTerms() {
+    void raft46CountsVotesFromEarlierTerms() {
         assertTrue(with("raft-46").countsVoteReply(1, 2));
         assertTrue(with("raft-46").countsVoteReply(2, 2));
         assertFalse(RIGHT.countsVoteReply(1, 2));
@@ -69,7 +69,7 @@ class BugTest {
     }
 
     @Test
-    void raft58bTakesAnyLogUpToIndexOne() {
+    void raft58bSkipsTheConsistencyCheckUpToIndexOne() {
         for (Log log : List.of(Log.empty(), Log.of(A), Log.of(B, A))) {
             assertTrue(with("raft-58b").hasPreviousEntry(log, 0, 0));
             assertTrue(with("raft-58b").hasPreviousEntry(log, 1, 7));
@@ -79,7 +79,7 @@ class BugTest {
     }
 
     @Test
-    void raft42TakesTheMostFrequentIndexAndOfSeveralTheHighest() {
+    void raft42PicksTheMostFrequentIndexAndTheHighestOnATie() {
         assertEquals(3, with("raft-42").majorityIndex(new long[] {3, 0, 2, 1}));
         assertEquals(2, with("raft-42").majorityIndex(new long[] {2, 1, 2, 1}));
         assertEquals(1, with("raft-42").majorityIndex(new long[] {3, 1, 2, 1}));
@@ -89,7 +89,7 @@ class BugTest {
     }
 
     @Test
-    void raft66ErasesWhatAShorterCallDoesNotMention() {
+    void raft66TruncatesTheLogOnAShorterAppendEntries() {
         Log log = Log.of(A, B);
         assertEquals(Log.of(A), with("raft-66").merge(log, 0, Entries.of(A), 0));
         assertSame(log, with("raft-66").merge(log, 0, Entries.none(), 0));

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How the defects that need most to happen do their harm, step by step, and what happens without them. */
+/** Scripted tests for bugs that take many steps to trigger. Each script runs with and without its bug. */
 class CatalogueStoriesTest {
 
     private static final String ALONE = """
@@ -35,7 +35,7 @@ class CatalogueStoriesTest {
     }
 
     @Test
-    void singleServerChangeHasTwoMajoritiesThatDoNotMeet() {
+    void singleServerChangeAllowsDisjointMajorities() {
         String twoRemovals = ALONE + "n1: change n1 n2 n3\n" + WITHOUT_N1 + """
                 down n3
                 n2: change n2 n3 n4

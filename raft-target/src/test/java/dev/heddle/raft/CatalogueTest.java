@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The wrong decision of each defect of the wider catalogue beside the right one. */
+/** Tests that compare each bug from outside the akka-raft study with the correct behaviour. */
 class CatalogueTest {
 
     private static final Rules RIGHT = Rules.correct();
@@ -27,14 +27,14 @@ class CatalogueTest {
         return new Rules(List.of(Bug.of(bug)));
     }
 
-    /** A journal that loses what was not synced, and remembers what it was asked to do. */
+    /** A journal that records its operations and recovers only synced records. */
     private static final class Journal implements Storage {
         final List<String> operations = new ArrayList<>();
         private Recovered all = new Recovered(1, "n2", Log.of(A));
         private Recovered durable = all;
         private final int operationsLeft;
 
-        /** @param operations after so many of them it loses power */
+        /** @param operations the number of operations that succeed before a simulated power failure */
         Journal(int operations) {
             operationsLeft = operations;
         }
@@ -123,21 +123,21 @@ class CatalogueTest {
     }
 
     @Test
-    void commitPastVerifiedCommitsWhatMayBeAnotherLeaders() {
+    void commitPastVerifiedCommitsBeyondTheLastNewEntry() {
         RaftMessage heartbeat = new AppendEntries(2, "n2", 1, 1, Entries.none(), 2);
         assertEquals(2, Server.with(with("commit-past-verified"), 1, A, B).receive(heartbeat).state.commitIndex());
         assertEquals(1, Server.with(RIGHT, 1, A, B).receive(heartbeat).state.commitIndex());
     }
 
     @Test
-    void appendAfterReadErrorSendsEntriesThatFollowOnNothing() {
+    void appendAfterReadErrorSendsLaterEntriesWithPrevLogIndexZero() {
         Log log = Log.of(A, B, C).startingWith(new Snapshot(2, 1, FIRST, "ab"));
         assertTrue(sentToWhoLacksAll(with("append-after-read-error"), log)
                 .startsWith("n2 AppendEntries{term=3 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[2:append c]"));
         assertTrue(sentToWhoLacksAll(RIGHT, log).startsWith("n2 InstallSnapshot{term=3 leader=n1 lastIndex=2"));
     }
 
-    /** What the leader of such a log sends to n2, who has refused twice. */
+    /** Returns the message that a leader with this log sends to n2 after n2 has rejected AppendEntries twice. */
     private static String sentToWhoLacksAll(Rules rules, Log log) {
         Server leader = new Server(RaftSetup.figure2("n1", FOUR, rules), new Recovered(2, null, log))
                 .expire(RaftTimer.ELECTION)
@@ -148,7 +148,7 @@ class CatalogueTest {
     }
 
     @Test
-    void committedLostOnStepdownCutsTheLog() {
+    void committedLostOnStepdownTruncatesTheLog() {
         RaftMessage newerTerm = new AppendEntriesReply(3, "n2", false, 0);
         assertEquals(Log.empty(),
                 Server.leading(with("committed-lost-on-stepdown"), 1, A).receive(newerTerm).state.log());
@@ -157,7 +157,7 @@ class CatalogueTest {
     }
 
     @Test
-    void noReapplyAfterRestartTakesTheLogForApplied() {
+    void noReapplyAfterRestartTreatsTheWholeLogAsApplied() {
         RaftState wrong = Server.with(with("no-reapply-after-restart"), 1, A, B).state;
         assertEquals(List.of(0L, 2L), List.of(wrong.commitIndex(), wrong.lastApplied()));
         RaftState right = Server.with(RIGHT, 1, A, B).state;
@@ -169,7 +169,7 @@ class CatalogueTest {
     }
 
     @Test
-    void snapshotOlderThanLogDropsWhatFollows() {
+    void snapshotOlderThanLogDropsEntriesAfterTheSnapshot() {
         Log log = Log.of(A, B);
         Snapshot older = new Snapshot(1, 1, FIRST, "a");
         assertEquals(1, installed(with("snapshot-older-than-log"), log, older).lastIndex());
@@ -179,7 +179,7 @@ class CatalogueTest {
     }
 
     @Test
-    void snapshotOlderThanLogForgetsWhatTheLeaderCountedOn() {
+    void snapshotOlderThanLogLosesAcknowledgedEntries() {
         RaftMessage snapshot = new InstallSnapshot(2, "n2", 1, 1, FIRST, 0, "0\n\n", true);
         RaftMessage entry = new AppendEntries(2, "n2", 1, 1, Entries.of(C), 2);
         assertEquals(1, Server.with(with("snapshot-older-than-log"), 2)
@@ -189,21 +189,21 @@ class CatalogueTest {
     }
 
     @Test
-    void snapshotKeepsConflictKeepsWhatFollowsOnAnotherEntry() {
+    void snapshotKeepsConflictKeepsEntriesAfterAConflictingEntry() {
         Snapshot conflicting = new Snapshot(1, 2, FIRST, "c");
         assertEquals(2, installed(with("snapshot-keeps-conflict"), Log.of(A, B), conflicting).lastIndex());
         assertEquals(1, installed(RIGHT, Log.of(A, B), conflicting).lastIndex());
     }
 
     @Test
-    void snapshotStaleConfigTakesTheMembershipOfTheSnapshotBefore() {
+    void snapshotStaleConfigUsesTheMembershipOfThePreviousSnapshot() {
         Log log = Log.of(A, new Entry(1, SECOND)).startingWith(new Snapshot(1, 1, FIRST, "a"));
         assertEquals(FIRST, with("snapshot-stale-config").snapshotMembership(log, 2));
         assertEquals(SECOND, RIGHT.snapshotMembership(log, 2));
     }
 
     @Test
-    void appendZeroAfterCompactionPutsEntriesBehindTheSnapshot() {
+    void appendZeroAfterCompactionAppendsCompactedEntriesAgain() {
         Log log = Log.of(A).startingWith(new Snapshot(1, 1, FIRST, "a"));
         assertEquals(2, with("append-zero-after-compaction")
                 .merge(log, 0, Entries.of(A), 1).lastIndex());
@@ -211,14 +211,14 @@ class CatalogueTest {
     }
 
     @Test
-    void campaignUnappliedConfigAsksByTheAppliedMembership() {
+    void campaignUnappliedConfigUsesTheAppliedMembership() {
         Server server = Server.with(RIGHT, 1, A, new Entry(1, SECOND));
         assertNull(with("campaign-unapplied-config").candidateMembership(server.state));
         assertEquals(SECOND, RIGHT.candidateMembership(server.state));
     }
 
     @Test
-    void singleServerChangeGoesOneStepWithoutAJointMembership() {
+    void singleServerChangeSkipsJointConsensus() {
         Rules wrong = with("single-server-change");
         assertEquals(Membership.of(List.of("n1", "n2", "n3")), wrong.firstStep(SECOND, List.of("n3", "n4")));
         assertEquals(Membership.of(List.of("n2", "n3", "n4")), wrong.firstStep(FIRST, List.of("n3", "n4")));
@@ -237,7 +237,7 @@ class CatalogueTest {
     }
 
     @Test
-    void removeLeaderWedgesAsItDoesNotStandAnyMore() {
+    void removeLeaderWedgesKeepsARemovedServerFromStartingAnElection() {
         Entry removal = new Entry(1, Membership.of(List.of("n2")));
         assertEquals(Role.FOLLOWER,
                 Server.with(with("remove-leader-wedges"), 1, A, removal).expire(RaftTimer.ELECTION).state.role());
@@ -252,7 +252,7 @@ class CatalogueTest {
     }
 
     @Test
-    void readsAreConfirmedByNobodyOrByEarlierAnswers() {
+    void readBugsConfirmAReadWithNoReplyOrAStaleReply() {
         assertTrue(with("read-before-quorum").confirmsRead(0, 2));
         assertTrue(with("stale-read-index-context").confirmsRead(1, 2));
         assertFalse(with("stale-read-index-context").confirmsRead(0, 1));
@@ -261,19 +261,19 @@ class CatalogueTest {
     }
 
     @Test
-    void duplicateApplyKnowsNoRepetition() {
+    void duplicateApplyDoesNotDetectRetries() {
         assertFalse(with("duplicate-apply").isDuplicate(1, 1));
         assertTrue(RIGHT.isDuplicate(1, 1));
     }
 
     @Test
-    void leaseReadSkewAllowsForNoDrift() {
+    void leaseReadSkewIgnoresClockDrift() {
         assertEquals(150, with("lease-read-skew").leaseNanos(150, 40));
         assertEquals(110, RIGHT.leaseNanos(150, 40));
     }
 
     @Test
-    void prevoteDeadlockRefusesWhileItAsksItself() {
+    void prevoteDeadlockMakesAPreCandidateDenyPreVotes() {
         RaftMessage question = new RequestVote(2, "n2", 1, 1, Purpose.PRE_VOTE);
         RaftFeatures preVote = RaftFeatures.figure2().withPreVote(true);
         assertTrue(asking("prevote-deadlock", preVote).receive(question).sent.get(0).contains("granted=false"));
@@ -289,7 +289,7 @@ class CatalogueTest {
     }
 
     @Test
-    void prevoteCheckquorumLeavesALeaderOfAnEarlierTermWithoutAnAnswer() {
+    void prevoteCheckquorumDoesNotReplyToAStaleLeader() {
         RaftMessage stale = new AppendEntries(1, "n2", 0, 0, Entries.none(), 0);
         RaftMessage snapshot = new InstallSnapshot(1, "n2", 1, 1, FIRST, 0, "", true);
         for (RaftMessage call : List.of(stale, snapshot)) {
@@ -307,7 +307,7 @@ class CatalogueTest {
     }
 
     @Test
-    void noPrevoteLivelockDeposesALeaderThatIsHeard() {
+    void noPrevoteLivelockDeposesAnActiveLeader() {
         RaftMessage request = new RequestVote(2, "n3", 0, 0);
         assertEquals(2, following("no-prevote-livelock", PROTECTED).receive(request).state.currentTerm());
         assertEquals(1, following(null, PROTECTED).receive(request).state.currentTerm());
@@ -317,12 +317,12 @@ class CatalogueTest {
     }
 
     @Test
-    void oldLeaderBlocksAsItLeadsWithoutAnAnswer() {
+    void oldLeaderBlocksRemainsLeaderWithoutAQuorum() {
         assertEquals(Role.LEADER, unanswered("old-leader-blocks").state.role());
         assertEquals(Role.FOLLOWER, unanswered(null).state.role());
     }
 
-    /** A leader whom only n2 answered for an election timeout. */
+    /** Elects n1 and returns it after an election timeout during which only n2 replied. */
     private static Server unanswered(String bug) {
         Rules rules = bug == null ? RIGHT : with(bug);
         RaftFeatures features = RaftFeatures.figure2().withCheckQuorum(true);

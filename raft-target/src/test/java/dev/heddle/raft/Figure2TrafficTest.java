@@ -13,8 +13,8 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 /**
- * With every feature off, servers say and do what those of Figure 2 alone did, to the byte: the
- * checksum of all messages, timers and states was recorded before there were any features.
+ * A regression test for the basic algorithm of Figure 2. With all features off, the checksum of all messages, timers
+ * and states must equal the checksum recorded before the features were added.
  */
 class Figure2TrafficTest {
 
@@ -28,7 +28,7 @@ class Figure2TrafficTest {
     private int words;
 
     @Test
-    void isWhatItWasBeforeThereWereFeatures() {
+    void trafficWithAllFeaturesOffMatchesTheRecordedChecksum() {
         for (int seed = 0; seed < RUNS; seed++) {
             run(seed);
         }

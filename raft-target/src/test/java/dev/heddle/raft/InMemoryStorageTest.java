@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class InMemoryStorageTest {
 
     @Test
-    void aCrashLosesWhatWasNotSynced() {
+    void aCrashLosesUnsyncedRecords() {
         InMemoryStorage storage = new InMemoryStorage();
         storage.write(new TermAndVote(1, "n2"));
         storage.write(new Appended(Entries.of(entry(1, "a"), entry(1, "b"))));

@@ -18,7 +18,7 @@ class LogTest {
     private static final Entry D = entry(3, "d");
 
     @Test
-    void indexesStartAtOneAndTermZeroIsBeforeThem() {
+    void indexesStartAtOneAndIndexZeroHasTermZero() {
         Log log = Log.of(A, B, C);
         assertEquals(0, Log.empty().lastIndex());
         assertEquals(0, Log.empty().lastTerm());
@@ -50,7 +50,7 @@ class LogTest {
     }
 
     @Test
-    void appendingBehindATruncationLeavesTheLongerLogAlone() {
+    void appendingAfterTruncationDoesNotChangeTheOriginalLog() {
         Log longer = Log.of(A, B, C);
         Log shorter = longer.truncateFrom(2);
         Log other = shorter.append(D);
@@ -62,7 +62,7 @@ class LogTest {
     }
 
     @Test
-    void whatChangesNothingReturnsTheSameLog() {
+    void operationsWithoutEffectReturnTheSameInstance() {
         Log log = Log.of(A, B);
         assertSame(log, log.truncateFrom(3));
         assertSame(log, log.appendAll(Entries.none(), 0));
@@ -97,7 +97,7 @@ class LogTest {
     }
 
     @Test
-    void aSnapshotReplacesWhatItCoversAndEntriesBehindItStay() {
+    void aSnapshotReplacesCoveredEntriesAndKeepsLaterEntries() {
         Log log = Log.of(A, B, C, D).startingWith(snapshot(2, 1));
         assertEquals(2, log.baseIndex());
         assertEquals(1, log.baseTerm());

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The shell on a real actor system. */
+/** Tests for {@link RaftActor} on a real actor system. */
 class RaftActorTest {
 
     private static final List<String> THREE = List.of("n1", "n2", "n3");
-    /** Timers that never expire in a test: it sends their messages itself. */
+    /** Timeouts too long to expire during a test. Tests send the timer messages explicitly. */
     private static final RaftTiming NEVER =
             new RaftTiming(Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1), Duration.ofHours(1));
 
@@ -46,7 +46,7 @@ class RaftActorTest {
         system.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
-    /** An actor that puts what it receives where the test can take it. */
+    /** An actor that adds every message it receives to a queue. */
     private static final class Probe extends AbstractActor {
         private final BlockingQueue<Object> received;
 
@@ -96,7 +96,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aClientWhoseEntryWasReplacedIsToldSo() throws Exception {
+    void aClientWhoseEntryWasReplacedReceivesNotLeader() throws Exception {
         BlockingQueue<Object> n2 = probe("n2");
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = system.actorOf(RaftActor.props(RaftConfig.of("n1", THREE, peers::get).withTiming(NEVER)), "n1");
@@ -109,7 +109,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aServerThatItsSupervisorRestartsContinuesFromItsStorage() throws Exception {
+    void aRestartedServerRecoversFromItsStorage() throws Exception {
         BlockingQueue<Object> n2 = probe("n2");
         InMemoryStorage storage = new InMemoryStorage();
         ActorRef n1 = system.actorOf(RaftActor.props(RaftConfig.of("n1", THREE, peers::get).withStorage(storage)
@@ -127,7 +127,7 @@ class RaftActorTest {
         });
     }
 
-    /** A state machine that only passes its commands on. */
+    /** Returns a state machine that forwards commands and restored snapshots to the consumer. */
     private static StateMachine applying(Consumer<String> commands) {
         return new StateMachine() {
             @Override
@@ -153,7 +153,7 @@ class RaftActorTest {
         };
     }
 
-    /** A storage whose disk is full, or cannot be read. */
+    /** A storage whose writes always fail. Recovery also fails unless {@code readable} is true. */
     private record Failing(boolean readable) implements Storage {
         @Override
         public void write(JournalRecord record) {
@@ -174,7 +174,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aServerWhoseStorageFailsStopsAndSaysNothing() throws Exception {
+    void aServerWhoseStorageFailsStopsWithoutReplying() throws Exception {
         for (boolean readable : new boolean[] {true, false}) {
             BlockingQueue<Object> n2 = probe("n2-" + readable);
             ActorRef n1 = system.actorOf(RaftActor.props(RaftConfig.of("n1", THREE, name -> peers.get("n2-" + readable))
@@ -185,7 +185,7 @@ class RaftActorTest {
         }
     }
 
-    /** An actor that tells another when a third one is gone. */
+    /** An actor that sends "gone" to {@code told} when {@code watched} terminates. */
     private static final class Watcher extends AbstractActor {
         private final ActorRef told;
 
@@ -200,7 +200,7 @@ class RaftActorTest {
         }
     }
 
-    /** n1 as the leader of term 1, of whom only n2 answers. */
+    /** Starts n1 and makes it the leader of term 1 with the vote of n2. */
     private ActorRef leader(RaftFeatures features, Storage storage) {
         ActorRef n1 = system.actorOf(RaftActor.props(RaftConfig.of("n1", THREE, peers::get)
                 .withStorage(storage).withTiming(NEVER).withFeatures(features)), "n1");
@@ -214,7 +214,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aRetriedCommandOfASessionIsAnsweredWithItsFirstResultAndReadsSeeItOnce() throws Exception {
+    void aRetriedCommandReturnsItsOriginalResultAndIsAppliedOnce() throws Exception {
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = leader(RaftFeatures.figure2(), new InMemoryStorage());
         ClientCommand command = new ClientCommand("s", 1, "append w1");
@@ -256,7 +256,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aChangeOfTheMembershipIsAnsweredWhenTheNewOneIsCommitted() throws Exception {
+    void aMembershipChangeIsAnsweredOnceTheNewMembershipIsCommitted() throws Exception {
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = leader(RaftFeatures.figure2(), new InMemoryStorage());
         n1.tell(new ChangeMembership(List.of("n1", "n9")), peers.get("client"));
@@ -270,7 +270,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aChangeWaitsForItsNewServersAndIsAnsweredWhateverBecomesOfThem() throws Exception {
+    void aMembershipChangeIsAnsweredWhetherCatchUpSucceedsOrFails() throws Exception {
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = leader(RaftFeatures.figure2(), new InMemoryStorage());
         n1.tell(new ChangeMembership(List.of("n1", "n2")), peers.get("client"));
@@ -296,7 +296,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aSessionIsOpenedServesAndIsForgottenForAnother() throws Exception {
+    void aSessionAcceptsCommandsUntilANewSessionEvictsIt() throws Exception {
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = leader(RaftFeatures.figure2().withMaxSessions(1), new InMemoryStorage());
         n1.tell(new OpenSession(), peers.get("client"));
@@ -319,7 +319,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aTransferIsBegunAndCommandsGoToTheNextLeader() throws Exception {
+    void commandsAreRedirectedToTheTargetDuringALeadershipTransfer() throws Exception {
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = leader(RaftFeatures.figure2(), new InMemoryStorage());
         n1.tell(new TransferLeadership("n1"), peers.get("client"));
@@ -331,7 +331,7 @@ class RaftActorTest {
     }
 
     @Test
-    void aClientWhoseEntryASnapshotCoversIsNotAnswered() throws Exception {
+    void aClientGetsNoReplyIfAnInstalledSnapshotCoversItsEntry() throws Exception {
         BlockingQueue<Object> client = probe("client");
         ActorRef n1 = leader(RaftFeatures.figure2(), new InMemoryStorage());
         n1.tell(new ClientCommand("append unknown"), peers.get("client"));
@@ -341,7 +341,7 @@ class RaftActorTest {
         expect("NotLeader{leader=n2}", client);
     }
 
-    /** A client that offers its word to one server after the other until one has committed it. */
+    /** A client that sends its command to each server in turn until the command is committed. */
     private static final class PatientClient extends AbstractActor {
         private final List<ActorRef> servers;
         private final CountDownLatch answered;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RaftStateTest {
 
     @Test
-    void eachRoleShowsWhatItHas() {
+    void toStringShowsOnlyTheFieldsOfTheCurrentRole() {
         assertEquals("Follower{term=1 votedFor=none leader=none log=[] commitIndex=0 lastApplied=0}",
                 Server.inTerm(1).state.toString());
         assertEquals("Candidate{term=1 votedFor=n1 leader=none log=[] commitIndex=0 lastApplied=0 votes=[n1]}",
@@ -18,7 +18,7 @@ class RaftStateTest {
     }
 
     @Test
-    void equalStatesAreEqualAndHashTheSameInEveryJvm() {
+    void equalStatesHaveAHashCodeThatIsStableAcrossJvms() {
         RaftState one = Server.leading(1, entry(1, "a")).command("append b").state;
         RaftState other = Server.leading(1, entry(1, "a")).command("append b").state;
         assertEquals(one, other);

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What must never happen, told from the servers' states and what they applied alone: Figure 3, that
- * snapshots say what the log says, that each command of a session has one effect and one result, and
- * that reads are linearizable.
+ * The safety checks of a simulation, based only on the servers' states and applied entries. They cover the properties
+ * of Figure 3, consistency of snapshots with the log, exactly-once execution of session commands, and linearizable
+ * reads.
  */
 final class SafetyChecks {
 
@@ -56,7 +56,7 @@ final class SafetyChecks {
         }
     }
 
-    /** What broke in a step of this server, or null. */
+    /** Checks a step of this server and returns the first violation so far, or null if there is none. */
     String after(SimulatedServer server, RaftState before) {
         for (SimulatedServer.Applied step : server.newlyApplied) {
             if (step.entry() == null) {
@@ -160,7 +160,7 @@ final class SafetyChecks {
         }
     }
 
-    /** The words are those that others have, in the same order, and each was appended once. */
+    /** Checks that no word was appended twice and that the server's last word matches the other servers' lists. */
     private void checkWords(SimulatedServer server) {
         if (server.words == null) {
             return;
@@ -178,7 +178,7 @@ final class SafetyChecks {
         }
     }
 
-    /** A client hands in a read: it must see at least all that any server knows to be committed by now. */
+    /** Records the start of a read, which must reflect every entry committed so far on any server. */
     void readBegins(long ticket) {
         readsSince.put(ticket, (long) committed.size());
     }

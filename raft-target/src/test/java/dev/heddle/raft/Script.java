@@ -11,19 +11,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A cluster that follows a script, one command a line, and writes down what happened. Messages
- * arrive in the order in which they were sent.
+ * A cluster that runs a script, one command per line, and records a transcript. Messages arrive in send order.
  *
  * <pre>
- * elect n1                 n1's election timeout expires, and everything is delivered
- * fire n1 Retry            a timer expires
- * n1: append w1            a command; n1: change n2 n3, n1: read, n1: transfer n2 likewise
- * compact n1               n1 takes a snapshot of what it applied
- * crash n1                 n1 loses what it did not sync, and starts again
- * down n1 / up n1          messages from and to n1 are lost / no longer
- * deliver                  everything is delivered, and written down; quietly is the same but for the writing
- * next 2                   the next two messages are delivered quietly
- * show n1                  n1's state is written down
+ * elect n1          fires n1's election timeout and delivers all messages without recording them
+ * fire n1 Retry     fires a timer
+ * n1: append w1     sends a client request; others are "change n2 n3", "read" and "transfer n2"
+ * compact n1        takes a snapshot of n1's applied entries
+ * crash n1          discards n1's unsynced records and restarts n1
+ * down n1 / up n1   starts / stops dropping messages from and to n1
+ * deliver           delivers and records all messages
+ * quietly           delivers all messages without recording them
+ * next 2            delivers the next two messages without recording them
+ * show n1           records n1's state
  * </pre>
  */
 final class Script {
@@ -48,7 +48,7 @@ final class Script {
         nodes.values().forEach(Node::start);
     }
 
-    /** What the commands wrote. */
+    /** Runs the commands and returns their output. */
     String run(String commands) {
         output.setLength(0);
         commands.lines().forEach(this::command);

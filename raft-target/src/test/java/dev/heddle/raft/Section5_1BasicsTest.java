@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** §5.1, "Raft basics": roles, terms, and calls that are retried. */
+/** §5.1, "Raft basics": roles, terms and RPC retries. */
 class Section5_1BasicsTest {
 
     @Test
@@ -22,7 +22,7 @@ class Section5_1BasicsTest {
     }
 
     @Test
-    void aServerThatSeesANewerTermAdoptsItInEveryKindOfMessage() {
+    void aServerAdoptsANewerTermFromAnyMessage() {
         for (RaftMessage message : List.of(
                 new RequestVote(7, "n2", 0, 0), new VoteReply(7, "n2", false),
                 new AppendEntries(7, "n2", 5, 5, Entries.none(), 0), new AppendEntriesReply(7, "n2", false, 0))) {
@@ -34,7 +34,7 @@ class Section5_1BasicsTest {
     }
 
     @Test
-    void aLeaderThatSeesANewerTermStopsItsCallsAndWaitsForALeader() {
+    void aLeaderThatSeesANewerTermCancelsItsTimersAndArmsTheElectionTimer() {
         Server server = Server.leading(1).receive(new VoteReply(3, "n2", false));
         assertEquals(List.of("cancel Retry", "cancel Heartbeat", "arm ElectionTimeout"), server.timers);
     }
@@ -46,7 +46,7 @@ class Section5_1BasicsTest {
     }
 
     @Test
-    void callsOfAStaleTermAreRejectedWithTheCurrentOne() {
+    void requestsWithAStaleTermAreRejectedWithTheCurrentTerm() {
         Server server = Server.inTerm(4);
         RaftState before = server.state;
         server.receive(new RequestVote(3, "n2", 9, 3));
@@ -58,7 +58,7 @@ class Section5_1BasicsTest {
     }
 
     @Test
-    void answersOfAStaleTermAreIgnored() {
+    void repliesWithAStaleTermAreIgnored() {
         Server server = Server.leading(4).command("append w1");
         RaftState before = server.state;
         server.receive(new AppendEntriesReply(4, "n2", true, 1)).receive(new VoteReply(4, "n2", true));
@@ -94,7 +94,7 @@ class Section5_1BasicsTest {
     }
 
     @Test
-    void aClusterNamesEachOfItsServersOnceAndThisOneToo() {
+    void unknownAndDuplicateServerNamesAreRejected() {
         assertThrows(IllegalArgumentException.class, () -> RaftSetup.figure2("n9", Server.FOUR, Rules.correct()));
         assertThrows(IllegalArgumentException.class,
                 () -> RaftSetup.figure2("n1", List.of("n1", "n1"), Rules.correct()));
@@ -103,7 +103,7 @@ class Section5_1BasicsTest {
     }
 
     @Test
-    void messagesReadTheSameEverywhere() {
+    void messagesHaveAStableStringForm() {
         assertEquals("RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0}",
                 new RequestVote(1, "n1", 0, 0).toString());
         assertEquals("VoteReply{term=1 voter=n2 granted=true}", new VoteReply(1, "n2", true).toString());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class Section5_2LeaderElectionTest {
 
     @Test
-    void withoutALeaderAFollowerStandsInTheNextTermAndVotesForItself() {
+    void aFollowerThatTimesOutIncrementsItsTermAndVotesForItself() {
         Server server = Server.inTerm(2, entry(1, "a")).expire(RaftTimer.ELECTION);
         assertEquals(Role.CANDIDATE, server.state.role());
         assertEquals(3, server.state.currentTerm());
@@ -24,7 +24,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aCandidateWithoutAResultStandsAgain() {
+    void aCandidateThatTimesOutStartsANewElection() {
         Server server = Server.inTerm(0).expire(RaftTimer.ELECTION)
                 .receive(new VoteReply(1, "n2", true)).expire(RaftTimer.ELECTION);
         assertEquals(2, server.state.currentTerm());
@@ -41,7 +41,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aVoterCountsOnceHoweverOftenItGrants() {
+    void duplicateVotesCountOnce() {
         Server server = Server.inTerm(0).expire(RaftTimer.ELECTION)
                 .receive(new VoteReply(1, "n2", true)).receive(new VoteReply(1, "n2", true));
         assertEquals(Role.CANDIDATE, server.state.role());
@@ -58,7 +58,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aNewLeaderAnnouncesItselfAtOnce() {
+    void aNewLeaderSendsHeartbeatsImmediately() {
         Server server = Server.leading(0);
         String call = " AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[] leaderCommit=0}";
         assertEquals(List.of("n2" + call, "n3" + call, "n4" + call), server.sent);
@@ -67,7 +67,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aLeaderKeepsAnnouncingItself() {
+    void aLeaderSendsPeriodicHeartbeats() {
         Server server = Server.leading(0).expire(RaftTimer.HEARTBEAT);
         assertEquals(3, server.sent.size());
         assertEquals(Role.LEADER, server.expire(RaftTimer.ELECTION).state.role());
@@ -85,7 +85,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aVoterThatIsAskedAgainByItsCandidateGrantsAgain() {
+    void aRepeatedRequestFromTheSameCandidateIsGrantedAgain() {
         Server server = Server.inTerm(0).receive(new RequestVote(1, "n2", 0, 0));
         RaftState before = server.state;
         server.receive(new RequestVote(1, "n2", 0, 0));
@@ -102,7 +102,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aCandidateGivesWayToTheLeaderOfItsTermAndRemembersItsVote() {
+    void aCandidateFollowsTheLeaderOfItsTermAndKeepsItsVote() {
         Server server = Server.inTerm(0).expire(RaftTimer.ELECTION)
                 .receive(new AppendEntries(1, "n3", 0, 0, Entries.none(), 0));
         assertEquals(Role.FOLLOWER, server.state.role());
@@ -112,7 +112,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aHeartbeatThatBringsNothingNewLeavesTheSameState() {
+    void aRepeatedHeartbeatLeavesTheStateUnchanged() {
         RaftMessage heartbeat = new AppendEntries(1, "n3", 0, 0, Entries.none(), 0);
         Server server = Server.inTerm(0).receive(heartbeat);
         RaftState before = server.state;
@@ -128,7 +128,7 @@ class Section5_2LeaderElectionTest {
     }
 
     @Test
-    void aServerAloneElectsItselfAndCommitsAtOnce() {
+    void aSingleServerElectsItselfAndCommitsImmediately() {
         Server server = Server.of(List.of("n1")).expire(RaftTimer.ELECTION);
         assertEquals(Role.LEADER, server.state.role());
         assertEquals(1, server.command("append w1").state.lastApplied());

@@ -30,7 +30,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void othersThanTheLeaderDoNotTakeCommands() {
+    void onlyTheLeaderAcceptsCommands() {
         Server server = Server.inTerm(1);
         RaftState before = server.state;
         assertSame(before, server.command("append w1").state);
@@ -69,7 +69,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void anOlderShorterCallErasesNothing() {
+    void aDelayedShorterAppendEntriesDoesNotTruncateTheLog() {
         Server server = Server.inTerm(2, A, B, C);
         Log before = server.state.log();
         server.receive(call(0, 0, 0, A));
@@ -78,13 +78,13 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void aFollowerAppendsWhatItLacks() {
+    void aFollowerAppendsMissingEntries() {
         Server server = Server.inTerm(2, A).receive(call(0, 0, 0, A, B, X));
         assertEquals(Log.of(A, B, X), server.state.log());
     }
 
     @Test
-    void aFollowerCommitsWhatTheLeaderDidButNotBeyondTheLastNewEntry() {
+    void aFollowerCommitsUpToLeaderCommitButNotBeyondTheLastNewEntry() {
         Server server = Server.inTerm(2, A, B, C).receive(call(1, 1, 3, B));
         assertEquals(2, server.state.commitIndex());
         assertEquals(2, server.state.lastApplied());
@@ -99,7 +99,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void aNewLeaderStartsBehindItsLastEntryAndBacksUpUntilTheLogsAgree() {
+    void nextIndexStartsAfterTheLastEntryAndDecreasesUntilTheLogsMatch() {
         Server server = Server.leading(1, A, B);
         assertEquals(3, server.state.progress().nextIndex(1));
         server.receive(new AppendEntriesReply(2, "n2", false, 0));
@@ -115,7 +115,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void refusalsAndAnswersThatArriveLateDoNotUndoWhatIsKnown() {
+    void delayedRepliesDoNotUndoProgress() {
         Server server = Server.leading(1, A, B).receive(new AppendEntriesReply(2, "n2", true, 2));
         Progress before = server.state.progress();
         server.receive(new AppendEntriesReply(2, "n2", false, 0)).receive(new AppendEntriesReply(2, "n2", true, 1));
@@ -123,7 +123,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void anAnswerBringsTheNextEntries() {
+    void aSuccessfulReplyMakesTheLeaderSendTheNextEntries() {
         Server server = Server.leading(0).command("append w1").command("append w2")
                 .receive(new AppendEntriesReply(1, "n2", true, 1));
         assertEquals(List.of("n2 AppendEntries{term=1 leader=n1 prevLogIndex=1 prevLogTerm=1"
@@ -143,7 +143,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void aNextIndexBehindTheLogIsAnError() {
+    void aNextIndexBeyondTheLogIsAnError() {
         Rules wrong = new Rules(List.of()) {
             @Override
             public RaftState startLeading(RaftState leader, Effects effects) {
@@ -154,7 +154,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void aRefusalSaysWhereTheLogsMayDifferIfTheLeaderIsToSkipATermAtATime() {
+    void aRejectionIncludesAConflictHintWithFastBackup() {
         RaftFeatures fast = RaftFeatures.figure2().withFastBackup(true);
         Server server = Server.with(fast, 3, A, X, X, X).receive(
                 new AppendEntries(3, "n2", 4, 3, Entries.none(), 0));
@@ -166,7 +166,7 @@ class Section5_3LogReplicationTest {
     }
 
     @Test
-    void aLeaderGoesBackToItsLastEntryOfTheConflictingTermOrToItsFirstIndex() {
+    void aLeaderUsesTheConflictHintToLowerNextIndex() {
         assertEquals(4, nextIndexAfter(new AppendEntriesReply.Conflict(1, 2)), "after its own last of term 1");
         assertEquals(2, nextIndexAfter(new AppendEntriesReply.Conflict(2, 2)), "it has none of term 2");
         assertEquals(1, nextIndexAfter(new AppendEntriesReply.Conflict(0, 1)), "the log is empty");

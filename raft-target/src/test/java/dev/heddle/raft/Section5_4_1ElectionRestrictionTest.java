@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** §5.4.1, "Election restriction": only a log that is at least as up to date as the voter's gets its vote. */
+/** §5.4.1, "Election restriction": a candidate's log must be at least as up to date as the voter's. */
 class Section5_4_1ElectionRestrictionTest {
 
     private static void assertAnswer(boolean granted, RequestVote call) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class Section5_4_2CommitPriorTermTest {
 
     @Test
-    void replicasOfAnEarlierTermsEntryDoNotCommitIt() {
+    void anEntryFromAnEarlierTermIsNotCommittedByCountingReplicas() {
         Server server = Server.leading(3, entry(2, "a"));
         server.receive(new AppendEntriesReply(4, "n2", true, 1))
                 .receive(new AppendEntriesReply(4, "n3", true, 1))

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** §5.5, "Follower and candidate crashes": calls are idempotent, and what was answered for survives. */
+/** §5.5, "Follower and candidate crashes": RPCs are idempotent, and acknowledged state survives a crash. */
 class Section5_5CrashesTest {
 
-    /** A journal that remembers what it was asked to do. */
+    /** A journal that records its writes and syncs. */
     private static final class Journal implements Storage {
         final List<String> calls = new ArrayList<>();
 
@@ -38,7 +38,7 @@ class Section5_5CrashesTest {
     }
 
     @Test
-    void aRepeatedCallIsAnsweredAlikeAndChangesNothing() {
+    void appendEntriesIsIdempotent() {
         AppendEntries call = new AppendEntries(1, "n2", 0, 0, Entries.of(entry(1, "a")), 1);
         Server server = Server.inTerm(1).receive(call);
         RaftState before = server.state;
@@ -56,7 +56,7 @@ class Section5_5CrashesTest {
     }
 
     @Test
-    void aConflictIsATruncationAndAnAppend() {
+    void aConflictIsPersistedAsATruncationAndAnAppend() {
         Server server = Server.inTerm(2, entry(1, "a"), entry(1, "b"));
         RaftState before = server.state;
         server.receive(new AppendEntries(2, "n2", 1, 1, Entries.of(entry(2, "x"), entry(2, "y")), 0));
@@ -65,7 +65,7 @@ class Section5_5CrashesTest {
     }
 
     @Test
-    void whatIsNotDurableIsNotWritten() {
+    void volatileStateIsNotPersisted() {
         Server server = Server.inTerm(2, entry(1, "a"));
         RaftState before = server.state;
         server.receive(new AppendEntries(2, "n2", 1, 1, Entries.none(), 1));

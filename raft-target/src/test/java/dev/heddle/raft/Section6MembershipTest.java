@@ -15,7 +15,7 @@ class Section6MembershipTest {
     }
 
     @Test
-    void aChangeGoesThroughAJointMembershipThatIsInForceOnceAppended() {
+    void aChangeUsesAJointMembershipThatTakesEffectWhenAppended() {
         assertEquals("""
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=[] commitIndex=0 lastApplied=0 \
                 progress=[1/0, 1/0, 1/0, 1/0, 1/0] catchUp=[n1, n3] (round 1 to 0)}
@@ -63,7 +63,7 @@ class Section6MembershipTest {
     }
 
     @Test
-    void aLeaderThatIsRemovedStepsDownOnceTheNewMembershipIsCommittedAndTheSurvivorGoesOn() {
+    void aRemovedLeaderStepsDownAfterCommitAndTheRemainingServerTakesOver() {
         assertEquals("""
                 n1 Follower{term=1 votedFor=n1 leader=none log=[1:members=[n1, n2]->[n2], 1:members=[n2]] \
                 commitIndex=2 lastApplied=2}
@@ -86,7 +86,7 @@ class Section6MembershipTest {
     }
 
     @Test
-    void aNewLeaderFinishesTheChangeThatAnEarlierOneBegan() {
+    void aNewLeaderCompletesAnUnfinishedChange() {
         assertEquals("""
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=[1:members=[n1, n2, n3]->[n2, n3, n4]] commitIndex=0 \
                 lastApplied=0 progress=[1/0, 1/0, 1/0, 2/1, 1/0]}
@@ -108,7 +108,7 @@ class Section6MembershipTest {
     }
 
     @Test
-    void anEntryThatIsCutOffTakesItsMembershipWithIt() {
+    void truncationDiscardsAnUncommittedMembership() {
         assertEquals("""
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=[1:members=[n1, n2, n3]->[n1]] commitIndex=0 \
                 lastApplied=0 progress=[1/0, 1/0, 1/0, 1/0, 1/0]}
@@ -133,7 +133,7 @@ class Section6MembershipTest {
     }
 
     @Test
-    void oneChangeAtATimeAndOnlyToKnownServers() {
+    void concurrentChangesAndInvalidServerListsAreRefused() {
         assertEquals("""
                 refused: members must be servers of the cluster, each named once: [n9]
                 refused: members must be servers of the cluster, each named once: [n1, n1]

@@ -24,7 +24,7 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void aFollowerThatLacksCompactedEntriesIsSentTheSnapshotInParts() {
+    void aFollowerThatLacksCompactedEntriesReceivesTheSnapshotInChunks() {
         assertEquals("""
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=snapshot 2:1 [1:append three] commitIndex=3 \
                 lastApplied=3 progress=[1/0, 4/3, 1/0]}
@@ -64,7 +64,7 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void partsInOrderMakeASnapshotThatReplacesTheLog() {
+    void chunksAreAssembledInOrderIntoASnapshotThatReplacesTheLog() {
         Server server = Server.inTerm(3, entry(1, "a"), entry(2, "x"), entry(2, "y"));
         assertEquals(reply(2, false, 4), server.receive(part(2, 3, 0, "0\nma", false)).sent);
         assertEquals(reply(2, false, 4), server.receive(part(2, 3, 0, "0\nma", false)).sent, "repeated");
@@ -77,13 +77,13 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void entriesBehindASnapshotThatTheLogAgreesWithStay() {
+    void entriesAfterAMatchingSnapshotAreKept() {
         Server server = Server.inTerm(3, entry(1, "a"), entry(2, "b"), entry(2, "c")).receive(part(2, 2, 0, "", true));
         assertEquals("snapshot 2:2 [2:append c]", server.state.log().toString());
     }
 
     @Test
-    void aSnapshotOlderThanWhatIsCommittedChangesNothing() {
+    void aSnapshotBelowTheCommitIndexIsIgnored() {
         Server server = Server.inTerm(3, entry(1, "a"), entry(2, "b"), entry(2, "c"))
                 .receive(new AppendEntries(3, "n2", 3, 2, Entries.none(), 3));
         Log before = server.state.log();
@@ -92,7 +92,7 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void aNewerSnapshotBeginsAnewAndAnOlderOneDoesNotDisturbIt() {
+    void aNewerSnapshotRestartsTheTransferAndOlderChunksAreIgnored() {
         Server server = Server.inTerm(3).receive(part(2, 1, 0, "old", false)).receive(part(5, 2, 0, "newer", false));
         assertEquals(reply(2, false, 0), server.receive(part(2, 1, 3, "er", true)).sent);
         assertEquals(reply(2, false, 0), server.receive(part(2, 1, 0, "old", false)).sent);
@@ -111,7 +111,7 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void callsThatReachBackBeforeTheSnapshotAreAcceptedAsFarAsTheyAreNew() {
+    void appendEntriesSkipsEntriesCoveredByTheSnapshot() {
         Server server = Server.inTerm(3).receive(part(2, 2, 0, "", true));
         server.receive(new AppendEntries(3, "n2", 0, 0, Entries.of(entry(1, "a")), 0));
         assertEquals(List.of("n2 AppendEntriesReply{term=3 follower=n1 success=true matchIndex=1}"), server.sent);
@@ -120,7 +120,7 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void anAnswerToAnEarlierPartBringsNothing() {
+    void aDuplicateOrStaleSnapshotReplyTriggersNoChunk() {
         Server server = Server.with(RaftFeatures.figure2().withSnapshotChunk(2), 0);
         server.expire(RaftTimer.ELECTION).receive(new VoteReply(1, "n2", true)).receive(new VoteReply(1, "n3", true))
                 .command("append a").receive(new AppendEntriesReply(1, "n2", true, 1))
@@ -138,7 +138,7 @@ class Section7LogCompactionTest {
     }
 
     @Test
-    void aConflictIsCutBeforeTheSnapshotIsWrittenAndNothingElseIsLostOnTheWay() {
+    void aConflictingSuffixIsTruncatedBeforeTheSnapshotIsWritten() {
         Server server = Server.inTerm(3, entry(1, "a"), entry(2, "x"), entry(2, "y"));
         RaftState before = server.state;
         server.receive(part(2, 3, 0, "data", true));

@@ -3,7 +3,7 @@ package dev.heddle.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One server for tests of single rules: it remembers its state and what the last input made it do. */
+/** A single-server test fixture that holds the server's state and the effects of the last input. */
 final class Server implements Effects {
 
     static final List<String> FOUR = List.of("n1", "n2", "n3", "n4");
@@ -23,7 +23,7 @@ final class Server implements Effects {
         state = raft.start(durable, nowNanos, this);
     }
 
-    /** n1 of four, in the given term, with the given log. */
+    /** Returns n1 as a follower in a four-server cluster, with the given term and log. */
     static Server inTerm(long term, Entry... log) {
         return with(Rules.correct(), term, log);
     }
@@ -36,7 +36,10 @@ final class Server implements Effects {
         return new Server(servers.get(0), servers, Recovered.nothing(), Rules.correct());
     }
 
-    /** n1 of four as the leader of the term after the given one, elected by n2 and n3, nobody having answered yet. */
+    /**
+     * Returns n1 as the leader of a four-server cluster in {@code previousTerm + 1}, elected by n2 and n3. No follower
+     * has replied to its first heartbeat yet.
+     */
     static Server leading(Rules rules, long previousTerm, Entry... log) {
         Server server = with(rules, previousTerm, log).expire(RaftTimer.ELECTION);
         return server.receive(new VoteReply(previousTerm + 1, "n2", true))
@@ -87,19 +90,19 @@ final class Server implements Effects {
         return this;
     }
 
-    /** Its clock goes on. */
+    /** Advances the server's clock. */
     Server afterMillis(long millis) {
         nowNanos += millis * 1_000_000;
         return this;
     }
 
-    /** n1 of four with features, in the given term. */
+    /** Returns n1 as a follower in a four-server cluster, with the given features, term and log. */
     static Server with(RaftFeatures features, long term, Entry... log) {
         return new Server(new RaftSetup("n1", FOUR, FOUR, features, RaftTiming.standard(), Rules.correct()),
                 new Recovered(term, null, Log.of(log)));
     }
 
-    /** The same as the leader of the next term, elected by n2 and n3. */
+    /** Returns n1 with the given features as the leader of {@code previousTerm + 1}, elected by n2 and n3. */
     static Server leading(RaftFeatures features, long previousTerm, Entry... log) {
         Server server = with(features, previousTerm, log).afterMillis(1000).expire(RaftTimer.ELECTION);
         if (features.preVote()) {

@@ -5,16 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** One server of a simulation: what {@link RaftActor} does around {@link Raft}, without an actor. */
+/** A simulated server that drives {@link Raft} as {@link RaftActor} does, but without an actor system. */
 final class SimulatedServer implements Effects {
 
-    /** The surroundings of a server. */
+    /** The network, clients and clock of a simulated server. */
     interface Surroundings {
         void sent(SimulatedServer from, String to, RaftMessage message);
 
         void answered(SimulatedServer server, long ticket, Answer answer);
 
-        /** Microseconds since the simulation began. */
+        /** Returns the microseconds elapsed since the simulation began. */
         long micros();
     }
 
@@ -25,7 +25,7 @@ final class SimulatedServer implements Effects {
     final boolean[] armed = new boolean[RaftTimer.values().length];
     final long[] dueNanos = new long[RaftTimer.values().length];
     final List<List<RaftMessage>> inbox = new ArrayList<>();
-    /** What was handed to the state machine since the checks last looked. */
+    /** The entries and snapshots applied since the last safety check. */
     final List<Applied> newlyApplied = new ArrayList<>();
     RaftState state;
     AppliedState applied;
@@ -39,7 +39,7 @@ final class SimulatedServer implements Effects {
     private final List<String> peers = new ArrayList<>();
     private final List<RaftMessage> messages = new ArrayList<>();
 
-    /** One entry or snapshot; without an entry it is a snapshot. */
+    /** An applied entry or, if {@code entry} is null, a restored snapshot. */
     record Applied(long index, Entry entry, String result, Snapshot snapshot) {
     }
 
@@ -98,7 +98,7 @@ final class SimulatedServer implements Effects {
         answers.clear();
     }
 
-    /** The end of a step, in the order of {@link RaftActor}. */
+    /** Completes a step in the same order as {@link RaftActor}: persist, send, apply, reply, compact. */
     void finish(RaftState after) {
         RaftState before = state;
         try {
@@ -174,7 +174,7 @@ final class SimulatedServer implements Effects {
         armed[timer.ordinal()] = false;
     }
 
-    /** A timer expires; one that repeats is armed again. */
+    /** Fires a timer and restarts it if it is periodic. */
     void expire(RaftTimer timer) {
         armed[timer.ordinal()] = timer != RaftTimer.ELECTION;
         dueNanos[timer.ordinal()] = nowNanos() + 50_000_000L;

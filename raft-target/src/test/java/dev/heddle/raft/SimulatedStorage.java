@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A journal of which a crash keeps some unsynced records, and which may crash its server in the middle of a step. */
+/** A journal that can crash its server in the middle of a step. Some unsynced records may survive a crash. */
 final class SimulatedStorage implements Storage {
 
-    /** The server crashes here; not an error of its storage. */
+    /** A simulated server crash, as opposed to a storage failure. */
     static final class Crash extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -20,7 +20,7 @@ final class SimulatedStorage implements Storage {
     private Recovered synced = Recovered.nothing();
     private int callsUntilCrash = -1;
 
-    /** After this many calls the next one crashes the server. */
+    /** Lets the given number of writes and syncs succeed, then crashes the server on the next call. */
     void crashAfter(int calls) {
         callsUntilCrash = calls;
     }
@@ -58,7 +58,7 @@ final class SimulatedStorage implements Storage {
         return all;
     }
 
-    /** What was synced stays, and of the rest a beginning. */
+    /** Simulates a crash that keeps the synced records and a random prefix of the unsynced records. */
     void crash(Random random) {
         int kept = random.nextInt(unsynced.size() + 1);
         for (int i = 0; i < kept; i++) {

@@ -9,14 +9,17 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A cluster of pure servers driven at random by what its {@link World} allows: timers expire at any
- * time, commands, reads, administration, crashes between and within steps, cut links. It ends at the
- * first step that breaks one of the {@link SafetyChecks}, or throws.
+ * A randomized simulation of a cluster without actors. Depending on its {@link World}, it fires timers at any time,
+ * sends commands, reads and administrative requests, crashes servers between or within steps, and cuts links. It stops
+ * at the first step that fails the {@link SafetyChecks} or throws an exception.
  */
 final class Simulation implements SimulatedServer.Surroundings {
 
     private static final int SESSIONS = 3;
-    /** Limited sessions are called by indexes: a client tries some, of which a few are sessions. */
+    /**
+     * The highest session name that clients guess. If sessions are limited, they are named after log indexes, so only
+     * some guesses match an open session.
+     */
     private static final int INDEXES_TRIED = 20;
     private static final String END = "the-end";
     private static final long CONVERGENCE_MICROS = 30_000_000;
@@ -52,7 +55,7 @@ final class Simulation implements SimulatedServer.Surroundings {
         servers.forEach(SimulatedServer::start);
     }
 
-    /** A simulation of anything that may happen. */
+    /** Returns a simulation of a randomly generated {@link World}. */
     static Simulation drawn(long seed, Rules rules) {
         Random random = new Random(seed);
         return new Simulation(random, World.drawn(random), rules);
@@ -70,7 +73,7 @@ final class Simulation implements SimulatedServer.Surroundings {
         return deliveries;
     }
 
-    /** The safety property that broke within so many steps, with what broke it, or null. */
+    /** Runs up to {@code steps} steps and returns a description of the first violation, or null if there is none. */
     String firstViolation(int steps) {
         for (int i = 0; i < steps; i++) {
             micros += world.stepMicros() == 0 ? 0 : random.nextInt(world.stepMicros());
@@ -141,7 +144,7 @@ final class Simulation implements SimulatedServer.Surroundings {
         }
     }
 
-    /** Nothing from one server reaches another, and what is under way is lost. */
+    /** Cuts a one-way link if {@code now} is true and heals it otherwise. Drops the link's in-flight messages. */
     private void cut(int from, int to, boolean now) {
         last = (now ? "cut " : "heal ") + from + " -> " + to;
         cut[from][to] = now && from != to;
@@ -191,7 +194,7 @@ final class Simulation implements SimulatedServer.Surroundings {
         return world.features().maxSessions() > 0;
     }
 
-    /** The next command of a session, or, if its client heard nothing, the last one again. */
+    /** Returns either the next command of a random session or a retry of its last command. */
     private ClientCommand sessionCommand() {
         String session = limitedSessions()
                 ? Integer.toString(1 + random.nextInt(INDEXES_TRIED)) : "s" + random.nextInt(SESSIONS);
@@ -227,8 +230,8 @@ final class Simulation implements SimulatedServer.Surroundings {
     }
 
     /**
-     * Lets faults end, timers run in order and messages arrive: null if a leader emerges and all
-     * members apply its command within a time, else what did not happen.
+     * Stops all faults, then delivers messages and fires timers in order. Returns null if a leader is elected and all
+     * members apply a final command within the time limit, or a description of the failure otherwise.
      */
     String convergence() {
         healAll();
@@ -306,7 +309,7 @@ final class Simulation implements SimulatedServer.Surroundings {
         return "convergence: messages without end, the last " + lastMessage;
     }
 
-    /** Time goes on to the timer that is due next, and it expires. */
+    /** Advances time to the next timer and fires it. Returns a violation, or null if there is none. */
     private String nextTimer() {
         SimulatedServer next = null;
         RaftTimer timer = null;

@@ -9,13 +9,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each check of a simulation can fail: with one decision made wrongly, it does. */
+/** Mutation tests that verify that each check of the simulation detects a faulty rule. */
 class SimulationMutationTest {
 
     private static final int STEPS = 1000;
     private static final int SEEDS = 40_000;
 
-    /** One wrong decision, and a property that it breaks. */
+    /** A faulty rule and the property that it violates. */
     enum Mutation {
         VOTES_FOR_ALL("election-safety", new Rules(Set.of()) {
             @Override

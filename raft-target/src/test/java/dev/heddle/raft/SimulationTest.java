@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Figure 3: the safety properties hold whatever the network does, and no longer do with a defect. */
+/** Figure 3: the safety properties hold under network faults and crashes, and seeded bugs violate them. */
 class SimulationTest {
 
     private static final int STEPS = 500;
@@ -39,7 +39,7 @@ class SimulationTest {
     }
 
     @Test
-    void theWholeRaftIsSafeAndConverges() {
+    void raftWithRandomFeaturesIsSafeAndConverges() {
         int elections = 0;
         int committed = 0;
         int reads = 0;

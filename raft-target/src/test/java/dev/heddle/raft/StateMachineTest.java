@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The bundled state machines: what commands result in, and that a snapshot holds all of it. */
+/** Tests for the command results and snapshots of the bundled state machines. */
 class StateMachineTest {
 
     private static void assertSurvivesSnapshot(StateMachine machine, Supplier<StateMachine> fresh, String... queries) {

@@ -24,7 +24,7 @@ class ThesisChapter6ClientsTest {
         return server.sent.stream().filter(line -> line.startsWith("read ")).toList();
     }
 
-    /** The leader of term 1 that has committed an entry of it. */
+    /** Returns a leader that has committed an entry in its term, term 1. */
     private static Server committed(RaftFeatures features) {
         return Server.leading(features, 0).command("append a").receive(answer("n2", 1, 0)).receive(answer("n3", 1, 0));
     }
@@ -69,7 +69,7 @@ class ThesisChapter6ClientsTest {
         assertEquals(state.snapshot(), restored.snapshot());
     }
 
-    // 6.3, sessions that are limited
+    // 6.3, session limits
 
     private static AppliedState limited(WordList words, int sessions) {
         return new AppliedState(words, Rules.correct(), sessions);
@@ -78,7 +78,7 @@ class ThesisChapter6ClientsTest {
     private static final AppliedState.Result EXPIRED = AppliedState.Result.EXPIRED;
 
     @Test
-    void aSessionIsCalledByTheIndexAtWhichItWasOpened() {
+    void aSessionIsNamedAfterItsLogIndex() {
         AppliedState state = limited(new WordList(), 2);
         assertEquals("7", state.apply(7, new OpenSession()).text());
         assertEquals("8", state.apply(8, new OpenSession()).text(), "asked for again, it is another one");
@@ -87,7 +87,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void theSessionUsedLeastRecentlyIsForgotten() {
+    void theLeastRecentlyUsedSessionIsEvicted() {
         WordList words = new WordList();
         AppliedState state = limited(words, 2);
         state.apply(1, new OpenSession());
@@ -103,7 +103,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void aCommandOfAForgottenSessionIsNotAppliedASecondTimeNorAFirst() {
+    void commandsOfEvictedOrUnknownSessionsAreRejected() {
         WordList words = new WordList();
         AppliedState state = limited(words, 1);
         state.apply(1, new OpenSession());
@@ -116,7 +116,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void whichSessionGoesNextIsInTheSnapshot() {
+    void aSnapshotPreservesTheEvictionOrder() {
         AppliedState state = limited(new WordList(), 2);
         state.apply(1, new OpenSession());
         state.apply(2, new OpenSession());
@@ -130,7 +130,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void aSnapshotMadeWhereSessionsWereNotLimitedIsReadWhereTheyAreAndTheOtherWayRound() {
+    void snapshotsWithAndWithoutASessionLimitAreCompatible() {
         AppliedState unlimited = new AppliedState(new WordList(), Rules.correct(), 0);
         apply(unlimited, 1, "1", 7, "append a");
         AppliedState limited = limited(new WordList(), 2);
@@ -144,7 +144,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void unlessTheyAreLimitedSessionsMayBeOpenedAndBeginByThemselves() {
+    void withoutALimitSessionsOpenExplicitlyOrImplicitly() {
         AppliedState state = new AppliedState(new WordList(), Rules.correct(), 0);
         for (int index = 1; index <= 100; index++) {
             state.apply(index, new OpenSession());
@@ -156,7 +156,7 @@ class ThesisChapter6ClientsTest {
     // 6.4, reads
 
     @Test
-    void aReadIsAnsweredOnceAMajorityConfirmedTheLeaderInARoundThatBeganAfterIt() {
+    void aReadIsAnsweredOnceAMajorityAcknowledgesANewHeartbeatRound() {
         Server server = committed(RaftFeatures.figure2()).read(7);
         assertEquals(3, server.sent.size());
         assertEquals(true, server.sent.get(0).endsWith("leaderCommit=1 round=1}"), server.sent::toString);
@@ -176,20 +176,20 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void aRefusalInTheLeadersTermConfirmsItAsWell() {
+    void aRejectionInTheCurrentTermAlsoConfirmsLeadership() {
         Server server = committed(RaftFeatures.figure2()).read(1).receive(answer("n2", 1, 1));
         server.receive(new AppendEntriesReply(1, "n4", false, 0, Conflict.NONE, 1));
         assertEquals(List.of("read 1 confirmed"), reads(server));
     }
 
     @Test
-    void aStaleCallGetsNoRoundBackAsItsSenderMayLeadInTheAnswersTerm() {
+    void theReplyToAStaleRequestOmitsTheHeartbeatRound() {
         Server server = Server.inTerm(5).receive(new AppendEntries(4, "n2", 0, 0, Entries.none(), 0, 3));
         assertEquals(List.of("n2 AppendEntriesReply{term=5 follower=n1 success=false matchIndex=0}"), server.sent);
     }
 
     @Test
-    void aReadBeforeTheTermsFirstCommitmentWaitsForANoOp() {
+    void aReadBeforeTheFirstCommitOfATermWaitsForANoOp() {
         Server server = Server.leading(0).read(1);
         assertEquals("[1:no-op]", server.state.log().toString());
         assertEquals(List.of(), reads(server.receive(answer("n2", 1, 0))));
@@ -200,14 +200,14 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void whoLosesTheLeadershipRefusesItsReads() {
+    void aDeposedLeaderRejectsReads() {
         Server server = committed(RaftFeatures.figure2()).read(1).receive(new RequestVote(2, "n2", 1, 1));
         assertEquals(List.of("read 1 refused"), reads(server));
         assertEquals(List.of("read 2 refused"), reads(server.read(2)));
     }
 
     @Test
-    void aServerAloneReadsAtOnce() {
+    void aSingleServerAnswersReadsImmediately() {
         Server server = Server.of(List.of("n1")).expire(RaftTimer.ELECTION).read(1);
         assertEquals(List.of("read 1 confirmed"), server.sent);
     }
@@ -215,7 +215,7 @@ class ThesisChapter6ClientsTest {
     // 6.4.1, leases
 
     @Test
-    void aLeaderWithALeaseReadsAtOnceUntilItsFollowersMayVoteAgain() {
+    void aLeaderAnswersReadsImmediatelyUntilItsLeaseExpires() {
         Server server = committed(LEASE).afterMillis(10).expire(RaftTimer.HEARTBEAT);
         server.receive(answer("n2", 1, 2)).receive(answer("n3", 1, 2));
         assertEquals(List.of("read 1 confirmed"), server.afterMillis(119).read(1).sent);
@@ -223,14 +223,14 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void aLeaseBeginsWithTheRoundNotWithItsAnswers() {
+    void aLeaseIsMeasuredFromTheStartOfTheHeartbeatRound() {
         Server server = committed(LEASE).expire(RaftTimer.HEARTBEAT).afterMillis(120);
         server.receive(answer("n2", 1, 2)).receive(answer("n3", 1, 2));
         assertEquals(List.of(), reads(server.read(1)));
     }
 
     @Test
-    void aLeaderThatToldAnotherToStandHasNoLeaseAnyMore() {
+    void sendingTimeoutNowRevokesTheLease() {
         Server server = committed(LEASE).expire(RaftTimer.HEARTBEAT)
                 .receive(answer("n2", 1, 2)).receive(answer("n3", 1, 2));
         assertEquals(List.of("n2 TimeoutNow{term=1 leader=n1}"), server.transferTo("n2").sent);
@@ -239,7 +239,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void whoAnsweredALeaderVotesForNobodyAndDoesNotStandForAnElectionTimeout() {
+    void aFollowerNeitherVotesNorStartsAnElectionDuringALease() {
         Server server = Server.with(LEASE, 0).afterMillis(1000)
                 .receive(new AppendEntries(1, "n2", 0, 0, Entries.none(), 0, 1));
         RaftState before = server.state;
@@ -254,7 +254,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void whoJustStartedMayHaveAnsweredALeaderBefore() {
+    void aRestartedServerDeniesVotesWhileALeaseMayBeActive() {
         Server server = Server.with(LEASE, 1).receive(new RequestVote(2, "n3", 0, 0));
         assertEquals(List.of("n3 VoteReply{term=1 voter=n1 granted=false}"), server.sent);
     }
@@ -262,7 +262,7 @@ class ThesisChapter6ClientsTest {
     // 6.2, leaders without a majority
 
     @Test
-    void aLeaderThatHearsFromNoMajorityForAnElectionTimeoutGivesUp() {
+    void aLeaderStepsDownAfterAnElectionTimeoutWithoutAQuorum() {
         Server server = Server.leading(CHECK_QUORUM, 0);
         assertEquals(true, server.timers.contains("arm ElectionTimeout"), server.timers::toString);
         server.receive(answer("n2", 0, 0)).receive(answer("n3", 0, 0)).expire(RaftTimer.ELECTION);
@@ -274,7 +274,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void requestsForVotesDoNotDisturbWhoHearsALeader() {
+    void ordinaryVoteRequestsAreDeniedWhileALeaderIsActive() {
         Server follower = Server.with(CHECK_QUORUM, 0).receive(new AppendEntries(1, "n2", 0, 0, Entries.none(), 0));
         follower.receive(new RequestVote(9, "n4", 5, 5));
         assertEquals(1, follower.state.currentTerm());
@@ -286,7 +286,7 @@ class ThesisChapter6ClientsTest {
     }
 
     @Test
-    void aStuckCandidateOfANewerTermMakesTheLeaderCatchUpWithIt() {
+    void aReplyFromACandidateInANewerTermMakesTheLeaderStepDown() {
         Server candidate = Server.with(CHECK_QUORUM, 6).expire(RaftTimer.ELECTION);
         candidate.receive(new AppendEntries(1, "n2", 0, 0, Entries.none(), 0));
         assertEquals(List.of("n2 AppendEntriesReply{term=7 follower=n1 success=false matchIndex=0}"), candidate.sent);

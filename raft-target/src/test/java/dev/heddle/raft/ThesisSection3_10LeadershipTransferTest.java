@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ThesisSection3_10LeadershipTransferTest {
 
     @Test
-    void theNextLeaderIsBroughtUpToDateAndThenToldToStand() {
+    void theTargetIsBroughtUpToDateBeforeItReceivesTimeoutNow() {
         Server server = Server.leading(0).command("append a").transferTo("n3");
         assertEquals(List.of("n3 AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0"
                 + " entries=[1:append a] leaderCommit=0}"), server.sent);
@@ -22,7 +22,7 @@ class ThesisSection3_10LeadershipTransferTest {
     }
 
     @Test
-    void commandsAreNotTakenMeanwhileAndAreAgainIfTheTransferFails() {
+    void commandsAreRejectedUntilTheTransferTimesOut() {
         Server server = Server.leading(0).transferTo("n3");
         RaftState before = server.state;
         assertSame(before, server.command("append a").state);
@@ -33,7 +33,7 @@ class ThesisSection3_10LeadershipTransferTest {
     }
 
     @Test
-    void whoIsToldStandsAtOnceEvenWithPreVoteAndWhileItHearsTheLeader() {
+    void timeoutNowStartsAnElectionDespitePreVoteAndAnActiveLeader() {
         Server server = Server.with(RaftFeatures.figure2().withPreVote(true).withCheckQuorum(true), 1)
                 .receive(new AppendEntries(1, "n2", 0, 0, Entries.none(), 0))
                 .receive(new TimeoutNow(1, "n2"));
@@ -43,7 +43,7 @@ class ThesisSection3_10LeadershipTransferTest {
     }
 
     @Test
-    void aWishThatArrivesInALaterTermIsIgnored() {
+    void timeoutNowIsIgnoredIfStaleOrSentToALeader() {
         Server server = Server.inTerm(2);
         RaftState before = server.state;
         assertSame(before, server.receive(new TimeoutNow(1, "n2")).state);
@@ -52,7 +52,7 @@ class ThesisSection3_10LeadershipTransferTest {
     }
 
     @Test
-    void theLeadershipGoesToAnotherMemberOnly() {
+    void theTargetMustBeAnotherMember() {
         Server server = Server.leading(0);
         RaftState before = server.state;
         assertSame(before, server.transferTo("n1").transferTo("n9").state);

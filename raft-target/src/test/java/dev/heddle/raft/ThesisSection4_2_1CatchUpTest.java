@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** §6 and thesis §4.2.1: new servers catch up, without a vote, before the change that adds them. */
+/** §6 and thesis §4.2.1: new servers catch up as non-voting members before they join the cluster. */
 class ThesisSection4_2_1CatchUpTest {
 
     private static final List<String> FIVE = List.of("n1", "n2", "n3", "n4", "n5");
@@ -28,7 +28,7 @@ class ThesisSection4_2_1CatchUpTest {
                 """;
 
     @Test
-    void aNewServerHasTheEntriesBeforeItIsInAnyMembership() {
+    void aNewServerCatchesUpBeforeItBecomesAMember() {
         assertEquals("""
                 n1 -> n4 AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append a] \
                 leaderCommit=1}
@@ -69,7 +69,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void aSlowRoundIsFollowedByAnotherWithWhatWasAppendedMeanwhile() {
+    void aSlowRoundIsFollowedByARoundForNewlyAppendedEntries() {
         assertEquals("""
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=[1:append a] commitIndex=0 lastApplied=0 \
                 progress=[1/0, 1/0, 1/0, 1/0, 1/0] catchUp=[n1, n2, n3, n4] (round 1 to 1, slow)}
@@ -116,7 +116,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void aNewServerThatDoesNotAnswerIsNotWaitedForAndOthersMayBeAdded() {
+    void anUnresponsiveNewServerAbortsTheChangeWithoutBlockingLaterChanges() {
         assertEquals("""
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=[1:append a] commitIndex=1 lastApplied=1 \
                 progress=[1/0, 2/1, 2/1, 1/0, 2/1] catchUp=[n1, n2, n3, n4, n5] (round 1 to 1, slow)}
@@ -136,7 +136,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void whoChecksTheQuorumMeasuresRoundsByTheSameTimer() {
+    void catchUpSharesTheElectionTimerWithCheckQuorum() {
         assertEquals("""
                 refused: n4 does not answer
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=[1:append a] commitIndex=1 lastApplied=1 \
@@ -157,7 +157,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void theTimerThatMeasuresARoundIsStoppedWithTheLast() {
+    void theElectionTimerIsCancelledAfterTheLastRound() {
         Server server = new Server(new RaftSetup("n1", Server.FOUR, Server.FOUR.subList(0, 1), RaftFeatures.figure2(),
                 RaftTiming.standard(), Rules.correct()), Recovered.nothing()).expire(RaftTimer.ELECTION);
         server.change(7, "n1", "n2");
@@ -170,7 +170,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void otherChangesWaitAndATransferEndsIt() {
+    void catchUpRefusesOtherChangesAndIsAbortedByALeadershipTransfer() {
         assertEquals("""
                 refused: a change is under way: to members=[n1, n2, n3, n4]
                 refused: the leadership is handed over to n2
@@ -188,7 +188,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void itEndsWithTheLeadership() {
+    void catchUpIsAbortedWhenTheLeaderStepsDown() {
         assertEquals("""
                 n1 does not lead: request 1
                 n1 does not lead: request 2
@@ -203,7 +203,7 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     @Test
-    void whatIsCompactedReachesANewServerAsASnapshotFirst() {
+    void aNewServerReceivesCompactedEntriesAsASnapshot() {
         assertEquals("""
                 n4 Follower{term=1 votedFor=none leader=n1 log=snapshot 2:1 [] commitIndex=2 lastApplied=2}
                 n1 Leader{term=1 votedFor=n1 leader=n1 log=snapshot 2:1 [1:members=[n1, n2, n3]->[n1, n4]] \

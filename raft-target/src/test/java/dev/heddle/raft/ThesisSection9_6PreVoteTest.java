@@ -22,7 +22,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void aServerAsksBeforeItStandsAndKeepsItsTermMeanwhile() {
+    void aServerKeepsItsTermUntilItWinsThePreVote() {
         Server server = Server.with(PRE_VOTE, 2, entry(1, "a")).expire(RaftTimer.ELECTION);
         assertEquals(Role.PRE_CANDIDATE, server.state.role());
         assertEquals(2, server.state.currentTerm());
@@ -38,7 +38,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void whoIsNotGrantedAPreVoteAsksAgainInTheSameTerm() {
+    void aPreCandidateRetriesWithoutIncrementingItsTerm() {
         Server server = Server.with(PRE_VOTE, 2).expire(RaftTimer.ELECTION)
                 .receive(new VoteReply(2, "n2", false, Purpose.PRE_VOTE)).expire(RaftTimer.RETRY);
         assertEquals(List.of("n3", "n4"), server.sent.stream().map(line -> line.substring(0, 2)).toList());
@@ -48,7 +48,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void aPreVoteBindsNobody() {
+    void aPreVoteDoesNotChangeTheVotersState() {
         Server server = Server.with(PRE_VOTE, 2, entry(1, "a"));
         RaftState before = server.state;
         assertEquals(answer(3, true), server.receive(ask(3, 1, 1)).sent);
@@ -59,7 +59,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void whoHearsALeaderGrantsNoPreVote() {
+    void preVotesAreDeniedWhileALeaderIsActive() {
         Server server = Server.with(PRE_VOTE, 1).receive(new AppendEntries(1, "n3", 0, 0, Entries.none(), 0));
         assertEquals(answer(1, false), server.afterMillis(149).receive(ask(2, 0, 0)).sent);
         assertEquals(answer(2, true), server.afterMillis(1).receive(ask(2, 0, 0)).sent);
@@ -67,7 +67,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void twoWhoVotedForThemselvesWithEqualLogsDoNotBlockEachOther() {
+    void aServerThatVotedForItselfStillGrantsPreVotes() {
         Server server = Server.with(PRE_VOTE, 2).expire(RaftTimer.ELECTION)
                 .receive(new VoteReply(3, "n2", true, Purpose.PRE_VOTE))
                 .receive(new VoteReply(3, "n3", true, Purpose.PRE_VOTE));
@@ -79,7 +79,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void whoAsksInAStaleTermLearnsTheNewerOneFromTheRefusal() {
+    void aPreCandidateAdoptsANewerTermFromARejection() {
         Server server = Server.with(PRE_VOTE, 2).expire(RaftTimer.ELECTION)
                 .receive(new VoteReply(5, "n2", false, Purpose.PRE_VOTE));
         assertEquals(Role.FOLLOWER, server.state.role());
@@ -88,7 +88,7 @@ class ThesisSection9_6PreVoteTest {
     }
 
     @Test
-    void whoGrantsARealVoteNoLongerAsks() {
+    void aPreCandidateThatGrantsAVoteBecomesAFollower() {
         Server server = Server.with(PRE_VOTE, 2).expire(RaftTimer.ELECTION).receive(new RequestVote(2, "n3", 0, 0));
         assertEquals(List.of("n3 VoteReply{term=2 voter=n1 granted=true}"), server.sent);
         assertEquals(Role.FOLLOWER, server.state.role());

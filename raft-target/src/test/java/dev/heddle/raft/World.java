@@ -7,18 +7,18 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * What a simulation's network, servers and clients may do.
+ * The configuration of a simulation: its cluster, faults and workload.
  *
  * @param servers the names of all servers
- * @param members the first members
- * @param unordered whether messages between two servers arrive in any order, and some twice or never
- * @param crashes whether servers crash, lose what they did not sync, and recover
- * @param cuts whether links are cut and healed
- * @param administration whether memberships change and leaderships are transferred
- * @param reads whether clients read
- * @param retries whether clients have sessions and repeat commands
- * @param clockSkewPercent by how much clocks run too fast or too slow at most
- * @param stepMicros how much time goes by between two steps at most
+ * @param members the initial members
+ * @param unordered true if messages may be reordered, duplicated or dropped
+ * @param crashes true if servers may crash, lose unsynced records and recover
+ * @param cuts true if links may be cut and healed
+ * @param administration true if clients request membership changes and leadership transfers
+ * @param reads true if clients send reads
+ * @param retries true if clients use sessions and retry commands
+ * @param clockSkewPercent the maximum deviation of a clock's rate, in either direction
+ * @param stepMicros the upper bound on the time between two steps
  */
 record World(List<String> servers, List<String> members, RaftFeatures features, boolean unordered, boolean crashes,
         boolean cuts, boolean administration, boolean reads, boolean retries, int clockSkewPercent, int stepMicros) {
@@ -27,11 +27,11 @@ record World(List<String> servers, List<String> members, RaftFeatures features, 
     private static final int MAX_SKEW_PERCENT = 10;
     private static final Duration MAX_DRIFT = Duration.ofMillis(30);
 
-    /** Four servers, Figure 2, per-pair FIFO, and nothing goes wrong. */
+    /** Four servers that run the algorithm of Figure 2 over FIFO links, without faults. */
     static final World FIFO = figure2(false, false);
-    /** The same, and servers crash. */
+    /** Like {@link #FIFO}, with crashes. */
     static final World FIFO_CRASHES = figure2(false, true);
-    /** The same on a network without order. */
+    /** Like {@link #FIFO_CRASHES}, on a network that reorders, duplicates and drops messages. */
     static final World UDP_CRASHES = figure2(true, true);
 
     private static World figure2(boolean unordered, boolean crashes) {
@@ -39,7 +39,7 @@ record World(List<String> servers, List<String> members, RaftFeatures features, 
                 false, false, false, false, 0, 0);
     }
 
-    /** Anything at all. */
+    /** Returns a world with a random cluster size, features, faults and workload. */
     static World drawn(Random random) {
         List<String> servers = IntStream.rangeClosed(1, SIZES[random.nextInt(SIZES.length)])
                 .mapToObj(i -> "n" + i).toList();

@@ -4,7 +4,7 @@ import dev.heddle.invariants.linearizability.Answers.Meaning;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the texts of a server's replies. */
+/** A parser for the string form of a server's replies. */
 final class Answered {
     private static final Pattern COMMITTED = Pattern.compile("Committed\\{index=(\\d+)(?: result=(.*))?}");
     private static final Pattern RESULT = Pattern.compile("Result\\{(.*)}", Pattern.DOTALL);

@@ -19,14 +19,14 @@ final class DataSpec implements SequentialSpec<DataSpec.State> {
     private final Supplier<? extends StateMachine> machine;
     private final boolean keys;
 
-    /** @param keys true if each request concerns only the key that is its second word */
+    /** @param keys true if each command accesses a single key, given as its second word */
     DataSpec(Supplier<? extends StateMachine> machine, boolean keys) {
         this.machine = machine;
         this.keys = keys;
     }
 
     /**
-     * The state of a single copy.
+     * The state of the unreplicated reference model.
      *
      * @param data the state machine's snapshot
      * @param done the results of the {@code once} requests

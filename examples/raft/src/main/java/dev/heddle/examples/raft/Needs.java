@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Translates the needs of a bug into options of this scenario, which are set together with the bug, and into
- * command-line options, which users must choose because they select the faults to withstand.
+ * The mapping from a bug's needs to options. Scenario options are enabled automatically with the bug. Command-line
+ * options are left to the user, because they select the cluster size and the fault model.
  */
 final class Needs {
     private static final Map<Need, String> OPTIONS = Map.of(

@@ -7,7 +7,7 @@ import dev.heddle.invariants.linearizability.Answers.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The clients' requests. Requests that change the data write unique values. */
+/** A generator of client requests. Written values are unique, except in simulated retries. */
 record RaftCommands(RaftOptions options, List<String> nodes) implements Commands {
     private static final double ADMIN = 0.3;
     private static final double TRANSFER = 0.3;
@@ -40,10 +40,7 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
         };
     }
 
-    /**
-     * Returns a command that ends with a unique number, or with the number of an earlier command, which makes it a
-     * retry.
-     */
+    /** Returns {@code text} followed by a new number, or occasionally by an earlier number to simulate a retry. */
     private static String command(int count, Rng rng, String text) {
         int number = count > 0 && rng.chance(RETRY) ? 1 + rng.nextInt(count) : count + 1;
         return number <= count || rng.chance(SESSION) ? Requests.ONCE + text + number : text + number;

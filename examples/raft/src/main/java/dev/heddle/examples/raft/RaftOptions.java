@@ -25,10 +25,10 @@ record RaftOptions(
         Clients clients,
         boolean admin) {
     private static final Duration CLOCK_SKEW = Duration.ofMillis(10);
-    /** The clock error of nodes with leases. A lease is still longer than the heartbeat interval. */
+    /** The maximum clock skew if leases are enabled; small enough that a lease outlasts the heartbeat interval. */
     private static final Duration CLOCK_SKEW_WITH_LEASES = Duration.ofMillis(20);
 
-    /** Allows for two clocks that are each off by the maximum, at both ends of an election timeout. */
+    /** Tolerates four times the maximum skew: two clocks, each read at the start and end of an election timeout. */
     private static final RaftFeatures.Lease LEASE = RaftFeatures.Lease.allowing(CLOCK_SKEW_WITH_LEASES.multipliedBy(4));
     /** The maximum number of entries before a snapshot; low because executions are short. */
     private static final int MOST_ENTRIES_KEPT = 4;

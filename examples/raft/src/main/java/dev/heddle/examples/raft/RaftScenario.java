@@ -35,11 +35,11 @@ import java.util.stream.Stream;
 
 /** A cluster of the bundled Raft with clients that append words. Features beyond Figure 2 are optional. */
 public final class RaftScenario {
-    /** The Raft stores sets of servers as bits of a long. */
+    /** The cluster size limit, because sets of servers are stored as bit masks in a {@code long}. */
     private static final int MAX_SERVERS = Long.SIZE;
-    /** About thirty times the longest election timeout. */
+    /** The time allowed for recovery after faults stop: about thirty times the longest election timeout. */
     private static final Duration SETTLES = Duration.ofSeconds(10);
-    /** About three times the longest election timeout. */
+    /** The time for which a leader must remain stable: about three times the longest election timeout. */
     private static final Duration STAYS = Duration.ofSeconds(1);
 
     private final List<TargetFactory.Bug> bugs;
@@ -52,9 +52,9 @@ public final class RaftScenario {
     }
 
     /**
-     * Creates a scenario with other bugs.
+     * Creates a scenario with a custom list of bugs.
      *
-     * @param rules creates the rules of a Raft with the bugs of these ids
+     * @param rules creates the rules, given the ids of the enabled bugs
      */
     public RaftScenario(List<TargetFactory.Bug> bugs, Function<List<String>, Rules> rules) {
         this.bugs = List.copyOf(bugs);

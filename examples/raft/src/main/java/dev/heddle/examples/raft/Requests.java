@@ -7,7 +7,7 @@ import dev.heddle.raft.TransferLeadership;
 import java.util.List;
 
 /**
- * Translates clients' requests from text to messages.
+ * A parser that turns the text of a client request into a message.
  *
  * <p>{@code once X} sends the command {@code X} in its own session, named after {@code X}, so that a retry is not
  * applied again.

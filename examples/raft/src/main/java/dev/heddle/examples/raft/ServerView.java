@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** A view of a server's current state for the invariants. Each node has one, which all of its incarnations use. */
+/** A view of a server's current state for the invariants. All incarnations of a node share one instance. */
 final class ServerView implements RaftView {
     private static final NodeView NOTHING = field -> {};
 

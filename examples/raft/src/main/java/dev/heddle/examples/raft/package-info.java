@@ -1,4 +1,2 @@
-/**
- * The scenario that puts the bundled Raft under test; the Raft itself does not know that it is tested.
- */
+/** The scenario that tests the bundled Raft. The Raft implementation itself does not depend on Heddle. */
 package dev.heddle.examples.raft;

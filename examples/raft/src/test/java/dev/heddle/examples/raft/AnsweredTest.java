@@ -7,10 +7,10 @@ import dev.heddle.invariants.linearizability.Answers.Meaning;
 import dev.heddle.raft.ClientReply;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those of the replies themselves. */
+/** Tests that {@link Answered} parses the actual string form of {@link ClientReply}. */
 class AnsweredTest {
     @Test
-    void aCommittedCommandTellsItsIndexAndPerhapsItsResult() {
+    void aCommittedReplyHasAnIndexAndAnOptionalResult() {
         String plain = new ClientReply.Committed(7).toString();
         assertEquals(7, Answered.index(plain));
         assertNull(Answered.result(plain));
@@ -21,7 +21,7 @@ class AnsweredTest {
     }
 
     @Test
-    void aReadTellsItsResultAndNoIndex() {
+    void aReadReplyHasAResultButNoIndex() {
         String read = new ClientReply.Result("[w1, w2]").toString();
         assertEquals("[w1, w2]", Answered.result(read));
         assertEquals(0, Answered.index(read));
@@ -29,7 +29,7 @@ class AnsweredTest {
     }
 
     @Test
-    void whoeverDoesNotLeadRefuses() {
+    void notLeaderAndRefusedAreRefusalsAndTransferBegunIsUnknown() {
         assertEquals(Meaning.REFUSAL, Answered.meaning(new ClientReply.NotLeader("n2").toString()));
         assertEquals(Meaning.REFUSAL, Answered.meaning(new ClientReply.Refused("busy").toString()));
         assertEquals(Meaning.UNKNOWN, Answered.meaning(new ClientReply.TransferBegun("n2").toString()));

@@ -13,7 +13,7 @@ class DataSpecTest {
     private static final DataSpec KEYS = new DataSpec(KeyValueStore::new, true);
 
     @Test
-    void aReadTellsWhatWasAppended() {
+    void aReadReturnsTheAppendedWords() {
         DataSpec.State one = WORDS.step(WORDS.initial(), "append w1", "Committed{index=4}");
         assertNotNull(WORDS.step(one, "read", "Result{[w1]}"));
         assertNull(WORDS.step(one, "read", "Result{[]}"), "a stale read");
@@ -21,7 +21,7 @@ class DataSpecTest {
     }
 
     @Test
-    void aCommandIsAppliedAgainUnlessItIsAskedForOnce() {
+    void aRepeatedCommandIsAppliedAgainUnlessPrefixedWithOnce() {
         DataSpec.State one = WORDS.step(WORDS.initial(), "append w1", null);
         assertNotNull(WORDS.step(WORDS.step(one, "append w1", null), "read", "Result{[w1, w1]}"));
         DataSpec.State once = WORDS.step(WORDS.initial(), "once append w1", "Committed{index=1 result=1}");
@@ -31,13 +31,13 @@ class DataSpecTest {
     }
 
     @Test
-    void anAnswerThatNobodyHeardMayBeAny() {
+    void anUnansweredRequestMayHaveAnyResult() {
         assertNotNull(KEYS.step(KEYS.initial(), "once cas k1 v1 v2", null));
         assertNotNull(KEYS.step(KEYS.initial(), "get k1", null));
     }
 
     @Test
-    void comparingAndSettingTellsWhetherItDid() {
+    void compareAndSetReportsWhetherItSucceeded() {
         DataSpec.State one = KEYS.step(KEYS.initial(), "put k1 v1", "Committed{index=1}");
         assertNull(KEYS.step(one, "once cas k1 v1 v2", "Committed{index=2 result=failed}"));
         DataSpec.State two = KEYS.step(one, "once cas k1 v1 v2", "Committed{index=2 result=ok}");
@@ -46,7 +46,7 @@ class DataSpecTest {
     }
 
     @Test
-    void eachKeyIsAPartAndAdministrationConcernsNone() {
+    void requestsArePartitionedByKeyAndAdminRequestsChangeNoData() {
         assertEquals("k1", KEYS.part("put k1 v1"));
         assertEquals("k1", KEYS.part("once delete k1"));
         assertEquals("", WORDS.part("append w1"));

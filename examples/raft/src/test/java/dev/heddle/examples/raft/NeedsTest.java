@@ -20,7 +20,7 @@ class NeedsTest {
     }
 
     @Test
-    void featuresAreSetAndTheRestIsLeftToTheUser() {
+    void needsAreSplitIntoScenarioOptionsAndCommandLineOptions() {
         TargetFactory.Bug bug = bug(Need.LEASE, Need.READS_AND_RETRIES, Need.REORDERING, Need.EXCEPTIONS);
         assertEquals(Map.of("lease", "on", "clients", "words"), bug.options());
         assertEquals(List.of("--network udp", "--faults exception"), bug.needs());
@@ -28,7 +28,7 @@ class NeedsTest {
     }
 
     @Test
-    void everyNeedIsAnOptionThatChangesTheScenarioOrAWordOfTheCommandLine() {
+    void everyNeedMapsToOneScenarioOrCommandLineOption() {
         Setup usual = Setup.on(NetworkKind.FIFO);
         RaftOptions options = RaftOptions.of(usual);
         List<String> known = usual.knownOptions().stream().map(TargetFactory.Option::name).toList();
@@ -44,7 +44,7 @@ class NeedsTest {
     }
 
     @Test
-    void theEightOfTheStudyTakeNoOption() {
+    void theAkkaRaftBugsNeedNoScenarioOptions() {
         assertTrue(Stream.of(Bug.values()).limit(8).allMatch(bug -> Needs.seeded(bug).options().isEmpty()));
     }
 }

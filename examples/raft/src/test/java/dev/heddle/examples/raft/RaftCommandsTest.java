@@ -34,7 +34,7 @@ class RaftCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"words", "kv"})
-    void everythingThatClientsAskForCanBeRead(String clients) {
+    void everyGeneratedRequestCanBeParsed(String clients) {
         List<String> texts = some(options("clients=" + clients, "admin=on"), 500);
         Set<String> kinds = new TreeSet<>();
         for (String text : texts) {
@@ -46,7 +46,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void requestsAreTheMessagesThatTheySayTheyAre() {
+    void requestsAreParsedIntoTheMatchingMessages() {
         assertEquals(new ClientCommand("append w1"), Requests.message("append w1"));
         assertEquals(new ClientCommand("put-k1-v1", 1, "put k1 v1"), Requests.message("once put k1 v1"));
         assertEquals(new ClientRead("get k1"), Requests.message("get k1"));
@@ -57,19 +57,19 @@ class RaftCommandsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "append", "append ", "append a b", "once read", "members", "put k", "transfer", "dance w1"})
-    void whatIsNoRequestIsRefusedWithWhatThereIs(String text) {
+    void anInvalidRequestIsRejectedWithTheListOfValidForms(String text) {
         String message = assertThrows(IllegalArgumentException.class, () -> Requests.message(text)).getMessage();
         assertTrue(message.contains("'" + text + "'") && message.contains("append WORD"), message);
     }
 
     @Test
-    void anOptionsValueIsOneOfThoseThatThereAre() {
+    void anInvalidOptionValueIsRejected() {
         String message = assertThrows(IllegalArgumentException.class, () -> options("lease=perhaps")).getMessage();
         assertEquals("option lease must be one of on, off, random, not 'perhaps'", message);
     }
 
     @Test
-    void anExecutionDrawsItsFeaturesFromItsSeedAlone() {
+    void randomFeaturesDependOnlyOnTheExecutionSeed() {
         RaftOptions random = options("features=random");
         Set<RaftFeatures> drawn = new HashSet<>();
         for (long seed = 0; seed < 1_000; seed++) {
