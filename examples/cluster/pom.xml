@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-example-cluster</artifactId>
   <name>Heddle: example cluster</name>
-  <!-- Not bundled: it is tested as a user's own project is. -->
+  <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
 
   <properties>
     <pekko.version>1.1.5</pekko.version>
@@ -48,7 +48,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The class path for the command line. -->
+        <!-- Copies the dependencies for use with the heddle command. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>
         <executions>

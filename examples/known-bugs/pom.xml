@@ -44,7 +44,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The versions of Akka under test, and in lib what both need. -->
+        <!-- Copies each Akka version under test to its own directory, and shared dependencies to lib. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>
         <executions>

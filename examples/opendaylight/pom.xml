@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-example-opendaylight</artifactId>
   <name>Heddle: example OpenDaylight</name>
-  <!-- Never bundled: OpenDaylight has the Eclipse Public License. It is tested as a user's own project is. -->
+  <!-- Never bundled, because OpenDaylight is under the Eclipse Public License. Tested like a user's project. -->
 
   <properties>
     <opendaylight.version>9.0.4</opendaylight.version>
@@ -45,7 +45,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The class path for the command line. -->
+        <!-- Copies the dependencies for use with the heddle command. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>
         <executions>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-example-orders</artifactId>
   <name>Heddle: example orders</name>
-  <!-- Not bundled: it is tested as a user's own project is. -->
+  <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.pekko</groupId>

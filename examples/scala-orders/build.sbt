@@ -2,7 +2,7 @@ name := "orders"
 scalaVersion := "2.13.16"
 crossScalaVersions := Seq("2.13.16", "3.3.5")
 
-// Until Heddle is published: the folder that .ci/scala deploys it to.
+// Until Heddle is published, resolve it from the directory that .ci/scala deploys it to.
 resolvers += "Heddle" at (baseDirectory.value / "../../target/repository").toURI.toString
 
 libraryDependencies ++= Seq(

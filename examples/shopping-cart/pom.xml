@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-example-shopping-cart</artifactId>
   <name>Heddle: example shopping cart</name>
-  <!-- Not bundled: it is tested as a user's own project is. -->
+  <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
 
   <properties>
     <pekko.version>1.1.5</pekko.version>

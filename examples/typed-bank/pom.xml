@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-example-typed-bank</artifactId>
   <name>Heddle: example typed bank</name>
-  <!-- Not bundled: the one jar has no typed actors. It is tested as a user's own project is. -->
+  <!-- Not bundled, because heddle.jar does not include Akka Typed. Tested like a user's project. -->
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>
@@ -39,7 +39,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Akka with typed actors, which the one jar lacks. -->
+        <!-- Copies Akka Typed and its dependencies for use with the heddle command. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>
         <executions>

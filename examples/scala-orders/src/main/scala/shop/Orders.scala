@@ -23,7 +23,7 @@ class Orders(risk: ActorRef, bank: ActorRef) extends Actor {
   }
 }
 
-/** Reviews orders, and lets the bank charge those up to a limit. */
+/** A risk check that sends an order to the bank if its amount is within the limit. */
 class Risk(bank: ActorRef) extends Actor {
   private val limit = 100
 
@@ -33,9 +33,9 @@ class Risk(bank: ActorRef) extends Actor {
 }
 
 /**
- * Charges customers for their orders, and gives the money back.
+ * A bank that charges for orders and refunds them.
  *
- * @param remembersRefunds false for a bank that charges an order although its refund came first
+ * @param remembersRefunds true to ignore a charge that arrives after its refund; false to enable the bug
  */
 class Bank(remembersRefunds: Boolean) extends Actor {
   var charged = Map.empty[Int, Int]

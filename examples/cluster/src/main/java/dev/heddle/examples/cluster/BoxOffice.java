@@ -15,7 +15,7 @@ import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
 
-/** The application: a node that sells seats over HTTP. {@code POST /seats/7} with a name books seat 7. */
+/** A node that sells seats over HTTP. {@code POST /seats/7} books seat 7 for the customer named in the body. */
 public final class BoxOffice {
     private static final int PORT = 8080;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 
-/** A desk that lets the printers of all nodes print in turn. */
+/** A desk that distributes print requests round-robin across the printers on all nodes. */
 final class Desk extends AbstractBehavior<Object> {
     private List<ActorRef<Print>> printers = List.of();
     private int printed;
@@ -45,7 +45,7 @@ final class Desk extends AbstractBehavior<Object> {
         return this;
     }
 
-    /** Returns the number of printers that this desk knows. */
+    /** Returns the number of printers that this desk has discovered. */
     int printers() {
         return printers.size();
     }

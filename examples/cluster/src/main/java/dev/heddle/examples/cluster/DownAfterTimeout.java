@@ -12,8 +12,8 @@ import scala.Option;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * A mistake: each node removes the members that it has not reached for five seconds. If the network is divided, both
- * sides remove each other and go on.
+ * A deliberately unsafe downing provider that downs members that are still unreachable after five seconds. During a
+ * partition, both sides down each other and keep running.
  */
 public final class DownAfterTimeout extends DowningProvider {
     public DownAfterTimeout(ActorSystem system) {}

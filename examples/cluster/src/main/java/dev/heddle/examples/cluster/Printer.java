@@ -5,7 +5,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
-/** A printer for tickets. Each node has one, and all nodes find it through the receptionist. */
+/** A ticket printer that registers with the receptionist so that all nodes can discover it. */
 final class Printer {
     static final ServiceKey<Print> KEY = ServiceKey.create(Print.class, "printer");
 

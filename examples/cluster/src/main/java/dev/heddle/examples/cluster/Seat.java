@@ -9,7 +9,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** A seat in a theatre, which the first customer gets. The state is the booking, or null. */
+/** A theatre seat that is sold to the first customer. The state is the booking, or null if the seat is free. */
 public final class Seat extends EventSourcedBehavior<Book, Booked, Booked> {
     static final EntityTypeKey<Book> KEY = EntityTypeKey.create(Book.class, "Seat");
 
@@ -24,7 +24,7 @@ public final class Seat extends EventSourcedBehavior<Book, Booked, Booked> {
         return new Seat(seat);
     }
 
-    /** Returns a seat with a mistake: it forgets its customer when it moves to another node. */
+    /** Returns a deliberately faulty seat that loses its booking when it moves to another node. */
     static Behavior<Book> inMemory(String seat) {
         return Behaviors.setup(context -> {
             String[] customer = new String[1];

@@ -1,4 +1,4 @@
 package dev.heddle.examples.cluster;
 
-/** Everything that nodes send to each other or store. The configuration names its serializer. */
+/** Marker for remote messages and persisted events, which {@code application.conf} binds to a serializer. */
 public interface TheatreMessage {}

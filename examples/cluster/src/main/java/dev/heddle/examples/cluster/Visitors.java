@@ -8,7 +8,7 @@ import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.cluster.ddata.typed.javadsl.Replicator;
 
-/** Counts the visitors at the doors of all nodes together, with distributed data. */
+/** A cluster-wide visitor counter backed by distributed data. */
 final class Visitors {
     private static final Key<GCounter> KEY = GCounterKey.create("visitors");
 

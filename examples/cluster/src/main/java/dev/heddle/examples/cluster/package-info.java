@@ -1,2 +1,2 @@
-/** A cluster that sells seats and has a job that must run only once, with two mistakes that people make. */
+/** A cluster that sells seats and runs a singleton job, with two common mistakes. */
 package dev.heddle.examples.cluster;

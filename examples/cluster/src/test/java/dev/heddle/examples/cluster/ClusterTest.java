@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ClusterTest {
     private static final String DOWN_AFTER_TIMEOUT =
             "pekko.cluster.downing-provider-class = \"" + DownAfterTimeout.class.getName() + "\"";
-    /** A single seed node would found a second cluster each time it restarts. */
+    /** Makes every node a seed node. A lone seed node would form a second cluster each time it restarted. */
     private static final String SEED_NODES = """
             pekko.cluster.seed-nodes = ["pekko://theatre@a:7355", "pekko://theatre@b:7355", "pekko://theatre@c:7355"]
             """;
@@ -48,7 +48,7 @@ class ClusterTest {
     }
 
     @Test
-    void oneJobRuns() {
+    void singletonJobRunsOnAtMostOneNode() {
         passes(ClusterTest::job);
     }
 
@@ -67,7 +67,7 @@ class ClusterTest {
     }
 
     @Test
-    void applicationRunsAsItIs() {
+    void unmodifiedApplicationAnswersAllHttpRequests() {
         passes(() -> Scenario.processes(3, () -> BoxOffice.main(new String[0]))
                 .clientsSend(rng -> "POST /seats/" + rng.between(1, 3) + " customer" + rng.between(1, 9))
                 .never("unavailable", s -> s.answers(HttpAnswer.class).stream().anyMatch(a -> a.status() != 200))
@@ -114,7 +114,7 @@ class ClusterTest {
                 .tolerates("partition"));
     }
 
-    /** The schedule of an earlier find is below {@code src/test/heddle}, so this does not search again. */
+    /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
     void findsASeatThatForgetsItsCustomer() {
         finds("sold-once violated", () -> seats(Seat::inMemory));

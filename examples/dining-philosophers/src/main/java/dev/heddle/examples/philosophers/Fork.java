@@ -17,7 +17,7 @@ final class Fork extends AbstractActor {
         PUT_DOWN
     }
 
-    /** The philosopher that has the fork, followed by those that wait for it. */
+    /** The philosopher holding the fork, followed by the waiting philosophers. */
     private final Deque<ActorRef> line = new ArrayDeque<>();
 
     @Override

@@ -10,10 +10,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A philosopher and the fork to the left of the plate.
+ * A philosopher whose left fork is a child actor.
  *
- * <p>Each {@code dine} of a client makes the philosopher hungry once. A hungry philosopher takes one fork after the
- * other, eats, puts both down and tells the client.
+ * <p>For each {@code dine} request, the philosopher takes both forks one at a time, eats, puts them down and replies to
+ * the client.
  */
 final class Philosopher extends AbstractActorWithTimers {
     static final String DINE = "dine";
@@ -34,7 +34,7 @@ final class Philosopher extends AbstractActorWithTimers {
         forks = rightFirst ? List.of(neighbour, leftFork) : List.of(leftFork, neighbour);
     }
 
-    /** Returns the number of clients that wait for this philosopher to dine. */
+    /** Returns the number of clients waiting for this philosopher to dine. */
     int guests() {
         return guests.size();
     }

@@ -3,7 +3,7 @@ package dev.heddle.examples.failover;
 import dev.heddle.examples.failover.FailoverProtocol.Ask;
 import dev.heddle.examples.failover.FailoverProtocol.Report;
 
-/** A controller without state: it asks every switch for a report when it takes over. */
+/** A stateless controller that asks every switch for a report when it takes over. */
 final class AskingController extends Controller {
     AskingController(Post post) {
         super(post);

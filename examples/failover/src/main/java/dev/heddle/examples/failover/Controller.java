@@ -36,7 +36,7 @@ abstract class Controller extends AbstractActorWithTimers {
     /** Called when the master has lost its standby. */
     void leftAlone() {}
 
-    /** Adds handlers for further messages. */
+    /** Adds handlers for subclass-specific messages. */
     ReceiveBuilder alsoReceive(ReceiveBuilder messages) {
         return messages;
     }
@@ -90,7 +90,7 @@ abstract class Controller extends AbstractActorWithTimers {
         return post.switches().values();
     }
 
-    /** Returns the first port with a working link, or 0. */
+    /** Returns the first port with a working link, or 0 if all links are dead. */
     static int bestPort(Report report) {
         int port = 1;
         while (report.dead().contains(port)) {

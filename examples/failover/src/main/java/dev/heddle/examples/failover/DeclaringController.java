@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Derives each switch's rule from the known facts, one of which is that this controller is the master, and sends the
- * rules that have changed.
+ * A declarative controller that derives forwarding rules from its own role and each switch's latest report. Only the
+ * master sends rules, and only if they have changed.
  */
 final class DeclaringController extends Controller {
     private final SortedMap<String, Report> facts = new TreeMap<>();

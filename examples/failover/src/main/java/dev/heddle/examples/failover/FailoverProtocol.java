@@ -13,7 +13,7 @@ final class FailoverProtocol {
      * Tells the controllers which links of a switch are dead.
      *
      * @param from the switch
-     * @param number the number of this report; each change of the dead links increases it
+     * @param number the sequence number, incremented each time a link fails
      * @param dead the ports with dead links, ascending
      */
     record Report(String from, int number, List<Integer> dead) {}
@@ -26,7 +26,7 @@ final class FailoverProtocol {
      */
     record Forward(int generation, int port) {}
 
-    /** Asks a switch to repeat its report. */
+    /** Asks a switch for its current report. */
     record Ask() {}
 
     /** Tells a switch that its reports up to this number have been handled. */

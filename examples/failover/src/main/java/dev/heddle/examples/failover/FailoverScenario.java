@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Two controllers, the first of which is the master, and switches whose links fail one after the other. */
 final class FailoverScenario {
-    /** Ten intervals of the periodic controller. */
+    /** Ten polling intervals of {@link StabilizingController}. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
     /** The visible state of a controller. */
@@ -45,7 +45,7 @@ final class FailoverScenario {
                         .state(s -> new SwitchState(s.port(), s.dead())));
         return Scenario.of(controllers, switches)
                 .clientsSend(rng -> new Cut(rng.between(1, Switch.PORTS)))
-                // The system must tolerate one crash of a controller, and none of a switch.
+                // The property applies only to executions with at most one controller crash and no switch crash.
                 .eventually("no-black-hole", RECOVERY, s -> controllers.stream().mapToInt(s::crashes).sum() > 1
                         || switches.stream().anyMatch(own -> s.crashes(own) > 0)
                         || switches.stream().map(s::of).noneMatch(own -> own.dead().contains(own.port())))

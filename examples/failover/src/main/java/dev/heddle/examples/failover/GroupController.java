@@ -7,12 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A member of a group with virtual synchrony (Birman and Joseph 1987). The senior member of a view handles each
- * report. The other member keeps the report until it learns that it was handled, and handles the remaining reports
- * when it becomes the senior member of the next view.
+ * A controller in a virtually synchronous group (Birman and Joseph 1987). The master handles each report. The standby
+ * buffers the report until the master confirms it, and handles any unconfirmed reports when it takes over.
  *
- * <p>The first view contains both controllers, the second one the survivor. The notice of a crash arrives after all
- * messages of the crashed controller, so all messages of a view arrive before the next view begins.
+ * <p>The first membership view contains both controllers; the second contains only the survivor. A crash notification
+ * arrives after all messages from the crashed controller, so messages sent in one view arrive before the next begins.
  */
 final class GroupController extends Controller {
     private final SortedMap<String, Report> held = new TreeMap<>();

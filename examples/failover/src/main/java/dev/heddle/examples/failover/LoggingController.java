@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replicates a log of reports. The master handles a report after the standby has appended it, and switches repeat
- * uncommitted reports to a new master. A new master handles the whole log.
+ * A controller that replicates a log of reports. The master handles a report only after the standby has appended it.
+ * After a takeover, the new master replays the whole log, and switches resend uncommitted reports.
  */
 final class LoggingController extends Controller {
     private final List<Report> log = new ArrayList<>();

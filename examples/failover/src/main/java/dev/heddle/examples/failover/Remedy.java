@@ -2,7 +2,7 @@ package dev.heddle.examples.failover;
 
 import java.util.function.Function;
 
-/** The ways in which reports of dead links survive a crash of the master. */
+/** The strategies for preserving dead-link reports across a master crash. */
 enum Remedy {
     REMEMBER(RememberingController::new),
     LOG(LoggingController::new),

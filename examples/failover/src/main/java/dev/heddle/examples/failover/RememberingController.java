@@ -4,7 +4,7 @@ import dev.heddle.examples.failover.FailoverProtocol.Report;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Remembers the last report of each switch while it is the standby, and handles all of them when it takes over. */
+/** A controller that keeps each switch's latest report and handles these reports when it takes over. */
 final class RememberingController extends Controller {
     private final SortedMap<String, Report> last = new TreeMap<>();
 

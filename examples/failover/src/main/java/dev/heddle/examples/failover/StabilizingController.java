@@ -6,8 +6,8 @@ import dev.heddle.examples.failover.FailoverProtocol.Report;
 import java.time.Duration;
 
 /**
- * Asks every switch for a report once a second while it is the master, and so recovers from any state
- * (self-stabilization: Dijkstra 1974).
+ * A self-stabilizing controller (Dijkstra 1974). The master polls every switch once a second, so the system recovers
+ * from any lost report or rule.
  */
 final class StabilizingController extends Controller {
     private static final Duration ROUND = Duration.ofSeconds(1);

@@ -11,7 +11,7 @@ import dev.heddle.examples.failover.FailoverProtocol.Report;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A switch that forwards all traffic through one port, as told by the latest master. */
+/** A switch that forwards all traffic through one port, chosen by the latest master. */
 final class Switch extends AbstractActor {
     static final int PORTS = 3;
 
@@ -67,7 +67,7 @@ final class Switch extends AbstractActor {
     }
 
     private void obey(Forward rule) {
-        // A rule of the old master can arrive after one of the new master.
+        // A rule from the old master can arrive after a rule from the new master.
         if (rule.generation() >= generation) {
             generation = rule.generation();
             port = rule.port();

@@ -5,8 +5,8 @@ import dev.heddle.examples.failover.FailoverProtocol.Promoted;
 import dev.heddle.examples.failover.FailoverProtocol.Report;
 
 /**
- * Handles each report as a transaction that the switch begins and that is committed together with the resulting rule.
- * A crash of the master aborts open transactions, and the switches retry them with the new master.
+ * A controller that treats each report as a transaction and commits it together with the resulting rule. A master crash
+ * aborts open transactions, and the switches retry them with the new master.
  */
 final class TransactionalController extends Controller {
     TransactionalController(Post post) {

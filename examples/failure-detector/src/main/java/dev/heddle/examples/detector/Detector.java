@@ -12,7 +12,6 @@ import java.util.TreeSet;
 
 /** A failure detector that sends heartbeats to its peers and suspects peers whose heartbeats are late. */
 class Detector extends AbstractActorWithTimers {
-    /** A heartbeat. */
     record Heartbeat(String from) {}
 
     /** Signals that a peer's heartbeat is late. */

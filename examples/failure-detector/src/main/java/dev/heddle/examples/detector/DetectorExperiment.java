@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures failure detectors over links with growing delays, and prints a table and a plot. */
+/** An experiment that measures failure detectors under increasing link delays and produces a table and a plot. */
 public final class DetectorExperiment {
     private static final String USAGE = "--profile wan|datacenter [--days N] [--seed N] [--svg FILE]";
     private static final int ROWS = 7;

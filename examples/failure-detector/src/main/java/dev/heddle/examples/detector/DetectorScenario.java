@@ -8,9 +8,9 @@ import dev.heddle.api.Setup;
 import dev.heddle.harness.fault.Faults;
 import java.time.Duration;
 
-/** Nodes that watch each other by heartbeats. Eventually, no live node may be suspected. */
+/** Nodes that monitor each other with heartbeats and must eventually stop suspecting live nodes. */
 final class DetectorScenario {
-    /** Five heartbeats. */
+    /** Five heartbeat intervals. */
     private static final Duration RECOVERY = Duration.ofSeconds(5);
 
     Scenario detectors(Setup setup) {

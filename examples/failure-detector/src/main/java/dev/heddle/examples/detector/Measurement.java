@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Measures the errors of two detectors that watch each other over a simulated link. */
+/** A measurement of the accuracy and detection time of two detectors that monitor each other over a simulated link. */
 final class Measurement {
     private static final String WATCHER = "n1";
     private static final String WATCHED = "n2";
     private static final long SECOND = 1_000_000_000;
-    /** The virtual length of one execution, whose events must fit in memory. */
+    /** The virtual duration of one execution, short enough for its events to fit in memory. */
     private static final long RUN_NANOS = 6 * 3600 * SECOND;
     private static final double RUNS_OF_DAY = 4;
     private static final int CRASHES = 40;
@@ -35,13 +35,13 @@ final class Measurement {
     private static final long NOTICED_AFTER = 300 * SECOND;
 
     /**
-     * The quality of a detector, in terms of Chen, Toueg and Aguilera, "On the Quality of Service of Failure
+     * The quality of a detector, as defined by Chen, Toueg and Aguilera, "On the Quality of Service of Failure
      * Detectors", IEEE Trans. Computers 51(5), 2002.
      *
-     * @param accusationsPerDay wrong suspicions per link and day
-     * @param wrongShare the share of time for which a live node is suspected
-     * @param meanSeconds the mean time from a crash to its suspicion
-     * @param worstSeconds the longest time from a crash to its suspicion
+     * @param accusationsPerDay wrong suspicions per link per day
+     * @param wrongShare the fraction of time for which a live node is suspected
+     * @param meanSeconds the mean time from a crash to its detection
+     * @param worstSeconds the longest time from a crash to its detection
      */
     record Quality(double accusationsPerDay, double wrongShare, double meanSeconds, double worstSeconds) {}
 
@@ -58,7 +58,7 @@ final class Measurement {
         target = new ScenarioTargets(DetectorScenario.class, "").create(2, NetworkKind.FIFO, List.of(), options);
     }
 
-    /** Measures the detectors for this number of days, with delays multiplied by a factor. */
+    /** Measures the detectors for the given number of simulated days, with delays scaled by {@code factor}. */
     Quality at(double factor, double days) {
         Timing timing = new Timing(Timing.Model.SIMULATED, profile.latency(factor));
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(timing).withMaxDeliveries(Long.MAX_VALUE);
@@ -126,7 +126,10 @@ final class Measurement {
             return this;
         }
 
-        /** Returns the time at which a node began to suspect its peer, or {@link Long#MAX_VALUE} if it does not. */
+        /**
+         * Returns the time since which the node has suspected its peer, or {@link Long#MAX_VALUE} if there is no
+         * current suspicion.
+         */
         long sinceNanos(String node) {
             return since.getOrDefault(node, Long.MAX_VALUE);
         }

@@ -7,7 +7,7 @@ import dev.heddle.harness.world.At;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the outages of links. */
+/** A generator of random link outages. */
 final class Outages {
     private static final double NANOS_OF_MINUTE = 60e9;
     private static final double FOR_EVER = 1e18;

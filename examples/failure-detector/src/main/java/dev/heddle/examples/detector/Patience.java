@@ -17,7 +17,7 @@ enum Patience {
         this.growth = growth;
     }
 
-    /** Returns the timeout after this number of wrong suspicions. */
+    /** Returns the timeout after the given number of wrong suspicions. */
     Duration after(int mistakes) {
         return TIMEOUT.plus(growth.multipliedBy(mistakes));
     }

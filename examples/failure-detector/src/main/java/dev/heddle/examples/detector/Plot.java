@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/** An SVG plot of accuracy and completeness over the mean delay. */
+/** An SVG plot of accuracy and completeness against the mean delay. */
 final class Plot {
     private static final int WIDTH = 340;
     private static final int HEIGHT = 240;

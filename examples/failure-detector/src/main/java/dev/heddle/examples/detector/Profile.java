@@ -15,7 +15,7 @@ import dev.heddle.harness.schedule.Latency;
  * @param id the name on the command line
  * @param delayMillis the mean message delay
  * @param downtimeDays the days per year during which a link is down
- * @param step the factor between the delays of two rows of the table
+ * @param step the factor by which the delay grows from one table row to the next
  */
 record Profile(String id, double delayMillis, double downtimeDays, int step) {
     static final Profile WAN = new Profile("wan", 42, 2, 2);
@@ -29,7 +29,7 @@ record Profile(String id, double delayMillis, double downtimeDays, int step) {
 
     private static final double DAYS_OF_YEAR = 365;
 
-    /** Returns latencies with about the mean delay, multiplied by a factor. */
+    /** Returns a latency range around this profile's mean delay, scaled by {@code factor}. */
     Latency latency(double factor) {
         double mean = delayMillis * factor * MICROS_OF_MILLI;
         return new Latency((long) (mean * LEAST), (long) (mean * MOST), 0);

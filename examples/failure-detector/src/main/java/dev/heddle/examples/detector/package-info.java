@@ -1,2 +1,2 @@
-/** A heartbeat failure detector, with measurements of its wrong suspicions and its reaction time. */
+/** A heartbeat failure detector, with measurements of its wrong suspicions and its detection time. */
 package dev.heddle.examples.detector;

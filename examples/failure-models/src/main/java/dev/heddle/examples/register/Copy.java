@@ -6,8 +6,7 @@ import java.util.Comparator;
  * A node's copy of the register.
  *
  * @param counter the version; 0 before the first write
- * @param writer the node that wrote the value; orders copies with equal counters
- * @param value the value
+ * @param writer the node that wrote the value; breaks ties between equal counters
  */
 record Copy(int counter, String writer, String value) {
     static final Copy FIRST = new Copy(0, "", Request.NOTHING);

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The bug {@code local}: a replica that answers from its own copy at once, and sends writes to the others later. */
 final class LocalRegister extends AbstractActor implements Replica {
-    /** A write of another node. */
+    /** A write replicated from another node. */
     record Written(String value) {}
 
     private final List<ActorRef> replicas;

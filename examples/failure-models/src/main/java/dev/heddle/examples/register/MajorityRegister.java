@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the newest copy from a majority and stores its result at a majority. Any two majorities share a node (Attiya,
- * Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", J. ACM 42(1), 1995; with several writers,
- * Lynch and Shvartsman, FTCS 1997).
+ * A replica that serves each request by reading the newest copy from a majority and storing the result at a majority.
+ * This works because any two majorities overlap (Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing
+ * Systems", J. ACM 42(1), 1995; for multiple writers, Lynch and Shvartsman, FTCS 1997).
  *
- * <p>A node handles one request at a time, and repeats its messages to nodes that have not answered.
+ * <p>A node handles one request at a time and retransmits to nodes that have not replied.
  */
 final class MajorityRegister extends AbstractActorWithTimers implements Replica {
     private static final String AGAIN = "again";
@@ -36,8 +36,9 @@ final class MajorityRegister extends AbstractActorWithTimers implements Replica 
     private final Deque<Job> jobs = new ArrayDeque<>();
     private final Set<ActorRef> answered = new HashSet<>();
     private Copy copy;
-    /** The current question, or null if there is none, and the newest copy received since it was asked. */
+    /** The {@code Query} or {@code Store} awaiting replies from a majority, or null if this node is idle. */
     private RegisterMessage question;
+    /** The newest copy seen while serving the current request. */
     private Copy newest;
     private int number;
 

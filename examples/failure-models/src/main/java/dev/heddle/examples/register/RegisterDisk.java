@@ -2,9 +2,9 @@ package dev.heddle.examples.register;
 
 import dev.heddle.harness.disk.Disk;
 
-/** Stores a replica's copies and a record for each start on the node's disk. */
+/** Disk-backed storage for a replica's copy and start count. */
 final class RegisterDisk implements RegisterStorage {
-    /** A start of the node. */
+    /** A marker written each time the node starts. */
     private record Start() {}
 
     private final Disk disk;

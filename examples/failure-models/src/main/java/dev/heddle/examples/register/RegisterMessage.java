@@ -4,8 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
 /**
- * The messages between replicas. A question is identified by the start and number of the asking node, so that late
- * answers to earlier questions are ignored, even after a restart.
+ * A message between replicas. Each request carries the sender's start count ({@code start}) and a sequence number
+ * ({@code number}). Replies echo both, so that stale replies can be ignored, even after a restart if storage is
+ * durable.
  */
 sealed interface RegisterMessage {
     /** Asks for a replica's copy. */

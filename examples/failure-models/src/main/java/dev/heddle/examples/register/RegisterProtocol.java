@@ -9,7 +9,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The replication protocols, ordered by how much they trust the network and the nodes; the first trusts them most. */
+/** The replication protocols, ordered from the strongest assumptions to the weakest. */
 enum RegisterProtocol {
     /** Assumes that all messages arrive, in order. */
     SEQUENCER,

@@ -15,9 +15,9 @@ import dev.heddle.invariants.linearizability.Linearizability;
 import java.time.Duration;
 import java.util.List;
 
-/** A replicated register that must behave like a single one for its clients. */
+/** A replicated register that must be linearizable. */
 final class RegisterScenario {
-    /** Nodes repeat their messages ten times a second. */
+    /** Ample time to recover, since nodes retransmit ten times a second. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
     Scenario register(Setup setup) {

@@ -5,13 +5,13 @@ interface RegisterStorage {
     /** Returns the copy stored before the node's last start, or {@link Copy#FIRST}. */
     Copy load();
 
-    /** Returns the number of the node's starts that the storage remembers, including the current one. */
+    /** Returns the number of recorded node starts, including the current start. */
     int starts();
 
     /** Stores a copy before other nodes learn of it. */
     void keep(Copy copy);
 
-    /** A storage that loses everything when the node crashes. */
+    /** Storage that loses everything when the node crashes. */
     RegisterStorage VOLATILE = new RegisterStorage() {
         @Override
         public Copy load() {

@@ -7,9 +7,9 @@ sealed interface Request {
     /** The value of a register before the first write. */
     String NOTHING = "nothing";
 
-    /** Writes a value; answered by {@link #DONE}. */
+    /** A request to write a value. The reply is {@link #DONE}. */
     record Write(String value) implements Request {}
 
-    /** Reads the value; answered by the value. */
+    /** A request for the current value. */
     record Read() implements Request {}
 }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends every request to the first node, which broadcasts all requests in one order. A node answers its client when
- * the request comes back. The protocol assumes that all messages arrive, in order.
+ * A replica that forwards every request to the first node, which broadcasts all requests in a total order. The replica
+ * answers its client when it receives the broadcast. Assumes that all messages arrive, in order.
  */
 final class SequencedRegister extends AbstractActor implements Replica {
     /** Sends a client's request to the first node. */
     record Submit(int ticket, Request request) {}
 
-    /** Tells all nodes the next request. */
+    /** Tells all nodes which request to apply next. */
     record Perform(ActorRef origin, int ticket, Request request) {}
 
     private final List<ActorRef> replicas;

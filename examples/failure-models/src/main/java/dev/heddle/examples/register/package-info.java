@@ -1,2 +1,2 @@
-/** A replicated register with several protocols that tolerate more and more faults. */
+/** A replicated register with several protocols that tolerate progressively more faults. */
 package dev.heddle.examples.register;

@@ -8,7 +8,7 @@ import akka.cluster.sharding.ClusterShardingSettings;
 import akka.cluster.sharding.ShardRegion.HashCodeMessageExtractor;
 import dev.heddle.api.Scenario;
 
-/** A cluster of three nodes with doors, which are entities of cluster sharding. Clients knock at them. */
+/** A sharded entity that replies to every command, with factories for three-node cluster scenarios that use it. */
 final class Doors extends AbstractActor {
     private Doors() {}
 

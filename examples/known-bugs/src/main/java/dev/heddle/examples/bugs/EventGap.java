@@ -7,10 +7,10 @@ import dev.heddle.harness.invariant.Invariant;
 import java.util.Set;
 
 /**
- * After a failed write, the events of a persistent actor have a gap.
+ * A failed write leaves a gap in a persistent actor's events.
  *
- * <p>The journal reports a failure in two messages. An event that is persisted between them is stored although the one
- * before it is not.
+ * <p>The journal reports a failure in two messages. If the actor persists an event between the two, that event is
+ * stored even though the preceding event was not.
  */
 public final class EventGap extends OneActor {
     public EventGap() {
@@ -32,7 +32,7 @@ public final class EventGap extends OneActor {
         return Set.of("service", "crash", "recover");
     }
 
-    /** Counts turns. Each event has the number of the turn. */
+    /** A persistent counter that throws during recovery if a sequence number is missing. */
     private static final class Meter extends AbstractPersistentActor {
         private long turns;
 

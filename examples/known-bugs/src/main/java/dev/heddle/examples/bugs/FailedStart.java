@@ -10,9 +10,9 @@ import dev.heddle.api.Setup;
 import java.time.Duration;
 
 /**
- * An actor whose {@code preStart} fails once is never started, although its supervisor restarts it.
+ * An actor whose {@code preStart} fails once never starts, even though its supervisor decides to restart it.
  *
- * <p>A heater needs a second attempt to light its flame, and its thermostat allows for five.
+ * <p>In this scenario, a heater fails on its first start. Its supervisor, the thermostat, allows five restarts.
  */
 public final class FailedStart extends OneActor {
     public FailedStart() {

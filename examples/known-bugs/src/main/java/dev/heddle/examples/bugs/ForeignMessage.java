@@ -8,10 +8,10 @@ import dev.heddle.harness.invariant.Invariant;
 import java.time.Duration;
 
 /**
- * An actor with two nested {@code restartWithBackoff} receives an internal message of Akka's.
+ * An actor with two nested {@code restartWithBackoff} supervisors receives an internal Akka message.
  *
- * <p>The inner supervisor restarts a printer and sets a timer to forget about it. If the outer one restarts the printer
- * before that timer fires, the printer gets the timer's message.
+ * <p>The inner supervisor restarts a printer and sets a timer to reset the restart count. If the outer supervisor
+ * restarts the printer before the timer fires, the printer receives the timer's message.
  */
 public final class ForeignMessage extends TypedActor {
     public ForeignMessage() {

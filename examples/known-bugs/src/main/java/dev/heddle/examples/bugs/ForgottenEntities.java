@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.TreeSet;
 
 /**
- * Remembered entities do not start again after a crash.
+ * Remembered entities are not restarted after a crash.
  *
- * <p>The store of remembered entities saves a snapshot of the entities that it knew when it started.
+ * <p>The remember-entities store saves stale snapshots that contain only the entities known when the store started.
  */
 final class ForgottenEntities {
     private ForgottenEntities() {}

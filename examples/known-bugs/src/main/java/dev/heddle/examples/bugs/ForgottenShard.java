@@ -3,11 +3,11 @@ package dev.heddle.examples.bugs;
 import dev.heddle.api.Scenario;
 
 /**
- * The same entity runs on two nodes after several nodes have crashed at the same moment.
+ * An entity runs on two nodes after several nodes crash simultaneously.
  *
- * <p>The coordinator stores the place of a shard on some nodes only. If these crash, the next coordinator starts the
- * shard a second time. By default it is stored on five nodes, so a cluster of three is safe. This scenario lowers the
- * number.
+ * <p>The coordinator replicates a shard's location to only some nodes. If all of them crash, the next coordinator
+ * starts the shard a second time. The default minimum of five replicas makes a three-node cluster safe, so this
+ * scenario lowers the minimum.
  */
 final class ForgottenShard {
     private ForgottenShard() {}

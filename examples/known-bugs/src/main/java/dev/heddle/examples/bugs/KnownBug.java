@@ -10,7 +10,7 @@ import java.util.Map;
  * @param scenario the simple name of the scenario that triggers the bug
  * @param affected an affected version
  * @param sound a version without the bug, or null if there is none under the Apache licence
- * @param remedy scenario options that avoid the bug in the sound version
+ * @param remedy scenario options that avoid the bug when testing the {@code sound} version
  */
 record KnownBug(String report, String scenario, String affected, String sound, Map<String, String> remedy) {
     static final String OLD = "2.6.0";
@@ -19,7 +19,7 @@ record KnownBug(String report, String scenario, String affected, String sound, M
     /** A version before the fixes in 2.6.15 and 2.6.17. */
     private static final String BEFORE_FIXES = "2.6.14";
 
-    /** Bugs that need a cluster. A schedule of each is saved in the folder {@code schedules}. */
+    /** Bugs that need a cluster. Each has a saved schedule in the {@code schedules} directory. */
     static final List<KnownBug> OF_CLUSTERS = List.of(
             fixed("akka 28792", "MissingService"),
             fixed("akka 28856", "ForgottenShard"),

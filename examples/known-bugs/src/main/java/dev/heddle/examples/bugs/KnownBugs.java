@@ -40,7 +40,7 @@ public final class KnownBugs {
         this.build = build;
     }
 
-    /** Prints a table of all known bugs. The exit code is 1 if one is not found, or found in a sound version. */
+    /** Prints a table of all known bugs. Exits with 1 if a bug is missed, or is found in an unaffected version. */
     public static void main(String[] arguments) throws IOException {
         KnownBugs search = new KnownBugs(Path.of(arguments[0]));
         boolean allRight = true;
@@ -88,7 +88,7 @@ public final class KnownBugs {
         return "silent for " + EXECUTIONS + " executions";
     }
 
-    /** Replays the saved schedule of a cluster's bug. */
+    /** Replays the saved schedule of a cluster scenario against the given Akka version. */
     Outcome replay(String scenario, String version) throws IOException, ScheduleException {
         Schedule schedule = ScheduleFormat.read(
                 build.resolveSibling("schedules").resolve(scenario + ".schedule"), Faults.VOCABULARY);

@@ -5,7 +5,7 @@ import dev.heddle.api.Scenario;
 /**
  * During a rolling update, one of four nodes crashes, and the split-brain resolver shuts down the healthy ones.
  *
- * <p>The resolver still counts the reports of a node that has left, and concludes that some links are broken.
+ * <p>The resolver still counts unreachability reports from a node that has left, and concludes that links are broken.
  */
 final class LostMajority {
     private LostMajority() {}

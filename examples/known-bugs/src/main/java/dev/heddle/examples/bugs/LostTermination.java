@@ -8,10 +8,10 @@ import dev.heddle.api.Setup;
 import java.time.Duration;
 
 /**
- * The message registered with {@code watchWith} is lost if it arrives while the watcher stashes messages.
+ * The message registered with {@code watchWith} is lost if it arrives while the watcher is stashing messages.
  *
- * <p>A kitchen has a cook for each order, who leaves when the dish is ready. During a break, all messages are
- * stashed.
+ * <p>In this scenario, a kitchen spawns and watches one cook per order. The cook stops when the dish is ready. During a
+ * break, the kitchen stashes all messages.
  */
 public final class LostTermination extends OneActor {
     public LostTermination() {

@@ -14,10 +14,10 @@ import dev.heddle.api.Scenario;
 import java.time.Duration;
 
 /**
- * A subscriber of the receptionist never hears of a service on a node that has restarted.
+ * A receptionist subscriber is never notified of a service on a node that has restarted.
  *
- * <p>The list of services may arrive before the news that the node has joined. Then the service is left out, and the
- * list is not looked at again.
+ * <p>The service list can arrive before the notification that the node has joined. The receptionist then filters out
+ * the service and never re-evaluates the list.
  */
 final class MissingService extends AbstractBehavior<Listing> {
     private static final int NODES = 3;
@@ -25,11 +25,11 @@ final class MissingService extends AbstractBehavior<Listing> {
 
     private int services;
 
-    /** Creates an actor that offers the service and counts all that do. */
+    /** Creates an actor that registers as a service instance and counts all registered instances. */
     private MissingService(ActorContext<Listing> context) {
         super(context);
         context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
-        // With getSelf(), the receptionist would stop: see StoppedReceptionist.
+        // Subscribing with getSelf() would stop the receptionist; see StoppedReceptionist.
         ActorRef<Listing> subscriber = context.messageAdapter(Listing.class, listing -> listing);
         context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, subscriber));
     }

@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** No actor throws an exception of this type, whether or not it is supervised. */
+/** An invariant that is violated if any actor, supervised or not, throws an exception of the given type. */
 record Never(Class<? extends Throwable> type) implements Invariant {
     @Override
     public String id() {

@@ -10,7 +10,7 @@ import java.time.Duration;
  * A typed actor receives {@code null} if it cancels its receive timeout while the timeout message is already in the
  * mailbox.
  *
- * <p>A screen turns dark after a while, unless a film is playing.
+ * <p>In this scenario, a screen turns dark after a minute of inactivity unless a film is playing.
  */
 public final class NullMessage extends TypedActor {
     public NullMessage() {

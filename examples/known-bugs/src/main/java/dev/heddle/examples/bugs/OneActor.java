@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A single actor and its clients. A client's command is one of a few words with a number, such as {@code open 3}, and
- * every command is answered in the end.
+ * Base class for scenarios with a single top-level actor. Each command is a random word followed by a sequence number,
+ * such as {@code open 3}. The default property is that every command is eventually answered.
  */
 abstract class OneActor implements Commands {
     private final int maxCommands;
@@ -24,7 +24,7 @@ abstract class OneActor implements Commands {
         this.words = List.of(words);
     }
 
-    /** Returns the actor. */
+    /** Returns the props of the actor under test. */
     abstract Props props(Setup setup);
 
     /** Returns the property that the bug violates. */
@@ -32,7 +32,7 @@ abstract class OneActor implements Commands {
         return GeneralInvariants.noProgress(answer -> true);
     }
 
-    /** Returns the faults that the bug needs. */
+    /** Returns the faults needed to trigger the bug. */
     Set<String> faults() {
         return Set.of();
     }

@@ -15,9 +15,10 @@ import scala.collection.immutable.Map$;
 import scala.collection.immutable.Vector$;
 
 /**
- * A producer with a durable queue fails at its first message if it starts on a queue in which everything is confirmed.
+ * A producer fails on its first message if it starts with a durable queue whose earlier messages are all confirmed.
  *
- * <p>A mill sends flour to a bakery. Its queue remembers how many bags were delivered before; a new mill has none.
+ * <p>In this scenario, a mill (the producer) sends bags of flour to a bakery (the consumer). The {@code delivered}
+ * option sets the number of bags already confirmed; 0 represents a new queue and avoids the bug.
  */
 public final class RestartedProducer extends TypedActor {
     static final String DELIVERED = "delivered";
@@ -40,7 +41,7 @@ public final class RestartedProducer extends TypedActor {
         });
     }
 
-    /** Sends a bag as soon as there is one and the bakery asks for it. */
+    /** Returns a behavior that buffers bags and sends them as the bakery signals demand. */
     @SuppressWarnings("unchecked")
     private static Behavior<Object> producing(Queue<Request> bags, Queue<ActorRef<Request>> demand) {
         return Behaviors.receiveMessage(message -> {

@@ -8,10 +8,10 @@ import dev.heddle.harness.invariant.Invariant;
 import java.time.Duration;
 
 /**
- * {@code cancelReceiveTimeout} lasts only until the current message has been handled; then the timeout starts again.
+ * A cancelled receive timeout starts again after the current message has been handled.
  *
- * <p>A fridge warns while its door is open. One warning can be in transit when the door is closed, but not a second
- * one.
+ * <p>In this scenario, a fridge uses a receive timeout to warn that its door is open. One warning may already be in
+ * transit when the door closes, but a second warning indicates the bug.
  */
 public final class RevivedTimeout extends OneActor {
     public RevivedTimeout() {

@@ -11,7 +11,7 @@ import dev.heddle.api.Scenario;
 /**
  * The receptionist of a node stops if the same actor registers and subscribes.
  *
- * <p>It watches the actor for both purposes, with two different messages, which is an error.
+ * <p>The receptionist watches the actor twice with different termination messages, which throws an exception.
  */
 final class StoppedReceptionist {
     private static final ServiceKey<Listing> KEY = ServiceKey.create(Listing.class, "peer");

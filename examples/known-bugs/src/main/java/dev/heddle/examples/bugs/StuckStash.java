@@ -7,9 +7,9 @@ import dev.heddle.api.Setup;
 import java.time.Duration;
 
 /**
- * A message that is unstashed alone goes to an old behavior if the previous message was answered with "same".
+ * A message unstashed on its own goes to a stale behavior if the actor unstashes with {@code Behaviors.same()}.
  *
- * <p>A shop keeps its customers waiting until it opens, and then serves them one after the other.
+ * <p>In this scenario, a shop stashes its customers' requests until it opens, and then unstashes them one at a time.
  */
 public final class StuckStash extends TypedActor {
     public StuckStash() {

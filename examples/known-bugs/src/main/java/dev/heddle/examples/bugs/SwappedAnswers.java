@@ -10,9 +10,9 @@ import java.time.Duration;
 import scala.reflect.ClassTag;
 
 /**
- * The replies to two asks of Akka's Scala API reach a typed actor in a different order than they were sent.
+ * Replies to two asks made through Akka's Scala API reach a typed actor out of order.
  *
- * <p>A clerk draws numbers from a machine, which returns each number once, in ascending order.
+ * <p>In this scenario, the actor draws ascending numbers from a machine and throws if they arrive out of order.
  */
 public final class SwappedAnswers extends TypedActor {
     private record Draw(ActorRef<Integer> replyTo) {}

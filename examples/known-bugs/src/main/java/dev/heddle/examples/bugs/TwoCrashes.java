@@ -6,8 +6,8 @@ import dev.heddle.api.Scenario;
 /**
  * Two of five nodes crash within 20 seconds, and the split-brain resolver shuts down the other three.
  *
- * <p>The second node had reported the first one as unreachable. So the resolver takes it for a node that some others
- * still reach, and gives up.
+ * <p>Before crashing, the second node reports the first as unreachable. The resolver therefore mistakes the second node
+ * for an indirectly connected node and downs the whole cluster.
  */
 final class TwoCrashes {
     private TwoCrashes() {}
@@ -16,7 +16,7 @@ final class TwoCrashes {
         return withResolver(5).tolerates("crash");
     }
 
-    /** Returns an empty cluster with a split-brain resolver that must keep a healthy majority. */
+    /** Returns a cluster without application actors whose split-brain resolver must keep a healthy majority alive. */
     static Scenario withResolver(int size) {
         return Scenario.cluster(size, system -> null)
                 .config("""

@@ -6,7 +6,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
 import dev.heddle.api.Setup;
 
-/** A single typed actor whose commands contain the client to answer. */
+/** Base class for scenarios with a single typed actor. Each command carries a reply-to reference. */
 abstract class TypedActor extends OneActor {
     /** A command with the address of the client. */
     record Request(String text, akka.actor.typed.ActorRef<String> client) {
@@ -23,7 +23,7 @@ abstract class TypedActor extends OneActor {
         super(maxCommands, words);
     }
 
-    /** Returns the behavior of the actor. */
+    /** Returns the behavior of the actor under test. */
     abstract Behavior<?> behavior(Setup setup);
 
     @Override

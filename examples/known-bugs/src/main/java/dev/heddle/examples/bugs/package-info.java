@@ -1,2 +1,2 @@
-/** Known bugs of released versions of Akka, each with a small actor that runs into it. */
+/** Known bugs in released versions of Akka, each with a small scenario that triggers it. */
 package dev.heddle.examples.bugs;

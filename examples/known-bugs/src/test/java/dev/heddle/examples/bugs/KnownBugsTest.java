@@ -24,7 +24,7 @@ class KnownBugsTest {
 
     @ParameterizedTest
     @MethodSource("ofActors")
-    void isFoundWhereItIs(KnownBug bug) throws IOException {
+    void actorBugIsFoundOnlyInTheAffectedVersion(KnownBug bug) throws IOException {
         String affected = SEARCH.inAffected(bug);
         assertTrue(affected.startsWith("found"), affected);
         String sound = SEARCH.inSound(bug);

@@ -13,8 +13,8 @@ import java.util.Map;
 /** Three servers of a replicated map on OpenDaylight's Raft, and clients that write to it. */
 public final class OpenDaylightScenario {
     /**
-     * Copies the messages between servers, as a network does. Otherwise, the servers would share the entries of their
-     * logs, which OpenDaylight changes.
+     * Serializes messages between servers, as a real network would. Otherwise, the servers would share log entries,
+     * which OpenDaylight mutates.
      */
     private static final String COPIED_MESSAGES = """
             akka.actor {
@@ -29,12 +29,12 @@ public final class OpenDaylightScenario {
 
     private OpenDaylightScenario() {}
 
-    /** Returns OpenDaylight's Raft as it was released. */
+    /** Returns a scenario for the unmodified release. */
     static Scenario released() {
         return scenario(false);
     }
 
-    /** Returns servers that ignore votes of earlier terms. Without this defect, the search finds other ones. */
+    /** Returns a scenario whose servers ignore votes from earlier terms, so that the search can find other defects. */
     static Scenario oldVotesIgnored() {
         return scenario(true);
     }

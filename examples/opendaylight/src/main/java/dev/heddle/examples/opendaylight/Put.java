@@ -2,7 +2,7 @@ package dev.heddle.examples.opendaylight;
 
 import org.opendaylight.controller.cluster.raft.messages.Payload;
 
-/** A client's command and the entry that is replicated for it: sets the value of a key. */
+/** A command that sets the value of a key. Also serves as the payload of the replicated log entry. */
 final class Put extends Payload {
     private static final long serialVersionUID = 1;
 

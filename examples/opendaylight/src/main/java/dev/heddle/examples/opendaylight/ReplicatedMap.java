@@ -33,7 +33,7 @@ final class ReplicatedMap extends RaftActor implements RaftActorRecoveryCohort, 
      * Creates a server.
      *
      * @param peers the paths of the other servers' actors by name
-     * @param ignoresOldVotes true to discard votes of earlier terms, which OpenDaylight counts
+     * @param ignoresOldVotes true to discard votes from earlier terms, which OpenDaylight counts
      */
     ReplicatedMap(String name, Map<String, String> peers, boolean ignoresOldVotes) {
         super(name, peers, Optional.empty(), (short) 0);

@@ -11,11 +11,11 @@ import org.opendaylight.controller.cluster.raft.RaftState;
 import org.opendaylight.controller.cluster.raft.ReplicatedLog;
 import org.opendaylight.controller.cluster.raft.ReplicatedLogEntry;
 
-/** A server's state for the invariants. OpenDaylight counts log entries from 0, the invariants from 1. */
+/** A view of a server for the Raft invariants. Converts OpenDaylight's 0-based log indexes to 1-based indexes. */
 record ReplicatedMapView(ReplicatedMap server, RaftState role, RaftLog log) implements RaftView {
     private static final NodeView NOTHING = field -> {};
 
-    /** Returns the state of a server, which is empty before the server has recovered. */
+    /** Returns a view of the server, or an empty view if the server has not finished recovery. */
     static NodeView of(ReplicatedMap server) {
         return server.raft().getCurrentBehavior() == null
                 ? NOTHING

@@ -8,7 +8,7 @@ import dev.heddle.api.ScenarioSupplier;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The saved schedules show the defects that the README describes. */
+/** Tests that the saved schedules reproduce the defects described in the README. */
 class OpenDaylightTest {
     @Test
     void countsVotesOfEarlierTerms() {

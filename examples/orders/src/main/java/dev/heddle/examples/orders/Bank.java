@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.AbstractActor;
 
-/** Charges customers for their orders, and gives the money back. */
+/** A bank that charges for orders and refunds them. */
 class Bank extends AbstractActor {
     record Charge(int order, int amount) {}
 
@@ -16,7 +16,7 @@ class Bank extends AbstractActor {
     private final Map<Integer, Integer> charged = new TreeMap<>();
     private final Set<Integer> refunded = new TreeSet<>();
 
-    /** @param remembersRefunds false for a bank that charges an order although its refund came first */
+    /** @param remembersRefunds true to ignore a charge that arrives after its refund; false to enable the bug */
     Bank(boolean remembersRefunds) {
         this.remembersRefunds = remembersRefunds;
     }

@@ -3,7 +3,7 @@ package dev.heddle.examples.orders;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
 
-/** Reviews orders, and lets the bank charge those up to a limit. */
+/** A risk check that sends an order to the bank if its amount is within the limit. */
 class Risk extends AbstractActor {
     record Review(int order, int amount) {}
 

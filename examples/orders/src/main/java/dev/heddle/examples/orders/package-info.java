@@ -1,2 +1,2 @@
-/** Orders that are charged after a review of their risk, and can be cancelled at any time. */
+/** Orders that are charged after a risk review and can be cancelled at any time. */
 package dev.heddle.examples.orders;

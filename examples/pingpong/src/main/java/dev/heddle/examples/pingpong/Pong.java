@@ -2,7 +2,7 @@ package dev.heddle.examples.pingpong;
 
 import akka.actor.AbstractActor;
 
-/** Returns every ball to its sender. The bug makes it return some balls twice. */
+/** An actor that returns every ball to its sender. With the bug enabled, it returns every third ball twice. */
 final class Pong extends AbstractActor {
     private final boolean eager;
     private int balls;

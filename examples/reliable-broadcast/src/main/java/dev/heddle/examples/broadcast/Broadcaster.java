@@ -18,7 +18,7 @@ abstract class Broadcaster extends AbstractActor {
     /** A word sent by a peer. */
     record Gossip(String word) {}
 
-    /** A message to itself to continue with the next peer. */
+    /** A message that the node sends to itself to continue with the next peer. */
     private record SendOn(String word, int peer) {}
 
     private final List<ActorRef> peers;
@@ -47,7 +47,7 @@ abstract class Broadcaster extends AbstractActor {
                 .build();
     }
 
-    /** Handles a word from a peer that is new to this node. */
+    /** Handles a word received from a peer. Called only if this node has not seen the word before. */
     abstract void heard(String word);
 
     /** Called when this node has sent a word to all peers. */

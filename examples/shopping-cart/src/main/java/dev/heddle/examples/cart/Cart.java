@@ -17,7 +17,7 @@ record Cart(Map<String, Integer> items) implements Stored {
         return new Cart(new TreeMap<>(items));
     }
 
-    /** Changes this cart, and returns it. */
+    /** Adds the item in place and returns this cart. */
     Cart add(String item, int quantity) {
         items.merge(item, quantity, Integer::sum);
         return this;

@@ -4,9 +4,9 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.SnapshotOffer;
 
-/** The shopping cart as a classic persistent actor, which goes on working while a snapshot is being saved. */
+/** The shopping cart as a classic persistent actor, which keeps handling commands while a snapshot is being saved. */
 public final class ClassicCart extends AbstractPersistentActor {
-    /** Adds an item. The answer is the cart after that. */
+    /** A request to add an item. The reply is the updated cart. */
     record AddItem(String item, int quantity, ActorRef replyTo) {}
 
     record ItemAdded(String item, int quantity) implements Stored {}

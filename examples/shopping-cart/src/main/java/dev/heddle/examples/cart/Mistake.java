@@ -1,12 +1,12 @@
 package dev.heddle.examples.cart;
 
-/** Mistakes that the carts can make. */
+/** The bugs that can be enabled in a cart. */
 enum Mistake {
     NONE,
-    /** Answers before the event is persisted. A crash in between loses what the customer was told. */
+    /** Replies before the event is persisted, so a crash can lose an acknowledged item. */
     ANSWERS_EARLY,
     /** Changes the state in the command handler, and again in the event handler. */
     CHANGES_STATE_TWICE,
-    /** Goes on changing a state that is being saved as a snapshot. */
+    /** Keeps mutating the state object while it is being saved as a snapshot. */
     SAVES_LIVE_STATE
 }

@@ -11,7 +11,7 @@ import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /** An event-sourced shopping cart, in the style of Pekko's samples. */
 public final class ShoppingCart extends EventSourcedBehavior<ShoppingCart.AddItem, ShoppingCart.ItemAdded, Cart> {
-    /** Adds an item. The answer is the cart after that. */
+    /** A request to add an item. The reply is the updated cart. */
     record AddItem(String item, int quantity, ActorRef<Cart> replyTo) {}
 
     record ItemAdded(String item, int quantity) implements Stored {}

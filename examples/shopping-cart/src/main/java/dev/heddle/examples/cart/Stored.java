@@ -1,4 +1,4 @@
 package dev.heddle.examples.cart;
 
-/** Marks the classes that the database keeps as JSON; see {@code application.conf}. */
+/** Marker for classes that are persisted as JSON; see {@code application.conf}. */
 interface Stored {}

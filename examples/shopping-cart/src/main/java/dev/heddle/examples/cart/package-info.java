@@ -1,2 +1,2 @@
-/** An event-sourced shopping cart, with three mistakes that people make in such actors. */
+/** An event-sourced shopping cart with three common persistence mistakes. */
 package dev.heddle.examples.cart;

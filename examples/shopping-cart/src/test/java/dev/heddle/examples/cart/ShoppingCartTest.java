@@ -34,7 +34,7 @@ class ShoppingCartTest {
     }
 
     @Test
-    void findsAnAnswerBeforeItsEventIsPersisted() {
+    void findsAnAnswerSentBeforeItsEventIsPersisted() {
         finds("answers-are-durable violated by cart", () -> typed(Mistake.ANSWERS_EARLY));
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 final class CommitScenario {
     private static final String COORDINATOR = "coordinator";
-    /** Ten times the interval at which a participant repeats its question. */
+    /** Ten times the interval at which a participant asks for the decision. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
     Scenario commit(Setup setup) {
@@ -42,7 +42,7 @@ final class CommitScenario {
                     return (!s.isUp(coordinator) || agree.test(s.of(coordinator))) & participants.stream()
                             .filter(p -> s.isUp(p) && !agree.test(s.of(p).decisions())).count() == 0;
                 })
-                // A participant votes for each transaction that is committed, so it must learn of the commit.
+                // Every participant voted for each committed transaction, so each must learn of the commit.
                 .eventually("nobody-in-doubt", RECOVERY, s -> participants.stream().map(s::of).allMatch(p ->
                         p.inDoubt() == null && s.of(coordinator).entrySet().stream().allMatch(
                                 d -> d.getValue() == CommitOutcome.ABORT || p.decisions().containsKey(d.getKey()))))

@@ -4,7 +4,6 @@ import java.util.List;
 
 /** The durable journal of a node. */
 interface Journal {
-    /** A journal entry. */
     sealed interface Entry {
         String transaction();
     }

@@ -10,7 +10,7 @@ final class Protocol {
     /** Asks a participant if it can commit. */
     record Prepare(String transaction) {}
 
-    /** A participant's vote. After a yes, it is bound until it receives the decision. */
+    /** A participant's vote. After voting yes, the participant must wait for the coordinator's decision. */
     record Vote(String transaction, String participant, boolean yes) {}
 
     /** Tells a participant the outcome. */

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Asks all participants to vote, commits if all vote yes, and aborts otherwise. After a crash, it aborts undecided
- * transactions when a participant asks for them.
+ * A coordinator that commits a transaction if all participants vote yes, and aborts it otherwise. After a crash, it
+ * aborts an undecided transaction when a participant asks for the outcome.
  */
 final class TransactionCoordinator extends AbstractActorWithTimers {
     /** The maximum time to wait for votes. */

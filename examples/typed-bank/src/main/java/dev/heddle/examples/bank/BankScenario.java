@@ -9,10 +9,7 @@ import dev.heddle.examples.bank.Teller.Serve;
 import dev.heddle.invariants.linearizability.Answers.Meaning;
 import java.util.List;
 
-/**
- * A bank with one account at the head office, and several branches. Customers must be served as if one after the
- * other.
- */
+/** A bank with several branches and one account at the head office. Customer requests must be linearizable. */
 final class BankScenario {
     Scenario bank(Setup setup) {
         boolean lostUpdate = setup.bug("lost-update", "the account accepts a balance computed from an outdated one");
@@ -24,7 +21,7 @@ final class BankScenario {
                 .linearizable(0, BankScenario::serve, clients -> clients.withAnswers(BankScenario::meaning));
     }
 
-    /** Returns the balance after a request, or null if the answer does not fit. */
+    /** Returns the balance after a request, or null if the answer contradicts that balance. */
     private static Integer serve(Integer balance, Object request, String answer) {
         int after = balance + ((Serve) request).amount();
         return answer == null || answer.equals("balance " + after) ? after : null;

@@ -12,8 +12,8 @@ import dev.heddle.examples.bank.Account.Written;
 import java.time.Duration;
 
 /**
- * Serves customers: reads the balance from the account, adds to it and writes it back. After a concurrent write, the
- * teller tries again a little later.
+ * A teller that reads the account's balance, adds the customer's deposit and writes the result back. If the write is
+ * rejected because of a concurrent update, the teller retries after a short pause.
  */
 final class Teller extends AbstractBehavior<Teller.Command> {
     /** A message to a teller. */

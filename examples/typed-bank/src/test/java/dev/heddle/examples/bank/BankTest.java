@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** What the README says of the bank; its Akka is woven as it loads, as for any user. */
+/** Tests for the claims in the README. Akka is woven at load time, as in a user's project. */
 class BankTest {
     private static final int SEEDS = 5;
     private static final List<String> LOST_UPDATE = List.of("lost-update");
@@ -92,7 +92,7 @@ class BankTest {
     }
 
     @Test
-    void aLostUpdateIsFoundForEverySeedAndMadeShort() {
+    void findsLostUpdateWithEverySeedAndMinimizesIt() {
         List<Schedule> finds = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
             CampaignResult result = fuzz(LOST_UPDATE, seed, 100);
@@ -113,12 +113,12 @@ class BankTest {
     }
 
     @Test
-    void theBankThatChecksVersionsIsSilent() {
+    void findsNoViolationIfAccountChecksVersions() {
         assertEquals(List.of(), fuzz(List.of(), 1, 300).finds());
     }
 
     @Test
-    void theSavedSchedulesReplay() throws IOException, ScheduleException {
+    void savedSchedulesReproduceAViolation() throws IOException, ScheduleException {
         try (Stream<Path> files = Files.list(FOLDER.resolve("schedules"))) {
             for (Path file : files.sorted().toList()) {
                 Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
