@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What no run could repeat is refused, with the place and a remedy. */
+/** Nondeterministic operations are rejected with their location and a fix. */
 @Timeout(60)
 class BreakingTest {
     @Test
@@ -32,7 +32,7 @@ class BreakingTest {
     }
 
     @Test
-    void stackShowsThePlace() {
+    void stackTraceShowsTheCallSite() {
         try (Rig rig = Rig.of("Breaking", "wait").run(Script.start().command("yield"))) {
             Outcome.Rejected rejected = (Outcome.Rejected) rig.outcome();
             assertEquals("n1 called Thread.yield()", rejected.uncontrolled().what());
@@ -43,7 +43,7 @@ class BreakingTest {
     }
 
     @Test
-    void supervisionDoesNotSeeIt() {
+    void rejectionBypassesSupervision() {
         try (Rig rig = Rig.of("Breaking", "caught").run(Script.start().command("go"))) {
             assertEquals("n1/kid called Thread.yield()", rig.uncontrolled());
             assertEquals(List.of(), rig.failures());
@@ -51,7 +51,7 @@ class BreakingTest {
     }
 
     @Test
-    void systemIsAsGoodAsNewAfterwards() {
+    void systemIsReusableAfterARejection() {
         try (Rig rig = Rig.of("Breaking", "wait")) {
             for (int i = 0; i < 3; i++) {
                 assertNotNull(rig.run(Script.start().command("yield")).uncontrolled());

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults in the middle of handlers, of disks, clocks and messages, as Akka's actors meet them. */
+/** Tests how handler, disk, clock and message faults affect Akka actors. */
 class FaultsTest {
     private static List<String> lines(Rig rig) {
         return rig.coordinator().world().history().events().stream().map(Event::line).toList();
@@ -33,10 +33,10 @@ class FaultsTest {
         }
     }
 
-    /** Whatever the handler does with it, and whatever it does when it ends, has no effect. */
+    /** Neither the handler's catch block nor the actor's cleanup code has any effect after the crash. */
     @ParameterizedTest
     @ValueSource(strings = {"rethrown", "swallowed", "wrapped"})
-    void nodeIsMuteFromTheMomentOfTheCrashOn(String caseName) {
+    void nodeHasNoEffectsAfterACrash(String caseName) {
         String before = "[n1 -> n2: before]";
         String between = "[n1 -> n2: before, n1 -> n2: between]";
         assertEquals(List.of("[[]]", before), crashedAt(caseName, "write 1"));
@@ -46,7 +46,7 @@ class FaultsTest {
     }
 
     @Test
-    void handlerThatEndsFirstIsJustAHandler() {
+    void handlerThatEndsBeforeTheCrashPointRunsNormally() {
         Script script = Script.start().hold().command("go")
                 .follow("crash n1 during deliver c1 -> n1 go #1 after sync 9").settle();
         try (Rig rig = run("rethrown", script)) {
@@ -68,7 +68,7 @@ class FaultsTest {
 
     @ParameterizedTest
     @CsvSource({"timer, throw n1 during fire n1 late #1", "future, throw n1 during run n1 Future#1"})
-    void timersAndTasksAreThrownIntoAsWell(String command, String line) {
+    void exceptionsCanBeInjectedIntoTimersAndTasks(String command, String line) {
         Script script = Script.start().command("count").command(command).hold();
         script = command.equals("future")
                 ? Script.start().command("count").hold().command(command).follow("deliver c1 -> n1 future #1")
@@ -81,7 +81,7 @@ class FaultsTest {
     }
 
     @Test
-    void failedDiskIsNobodysFault() {
+    void injectedDiskFailureIsNotReported() {
         Script script = Script.start().follow("storage-error n1 write").command("count").command("write")
                 .command("count").command("write");
         try (Rig rig = run("count", script)) {
@@ -92,7 +92,7 @@ class FaultsTest {
 
     @ParameterizedTest
     @CsvSource({"wall, 500", "monotonic, 500000000"})
-    void clocksAreTheNodes(String clock, long ahead) {
+    void eachNodeHasItsOwnClocks(String clock, long ahead) {
         Script script = Script.start().follow("skew n2 +500ms").command("n1", clock).command("n2", clock);
         try (Rig rig = run("clock", script)) {
             assertEquals(ahead, Long.parseLong(rig.responses().get(1)) - Long.parseLong(rig.responses().get(0)));
@@ -105,7 +105,7 @@ class FaultsTest {
         "2 | Order[amount=0, paid=false, item=book]",
         "3 | Order[amount=1, paid=true, item=book]"
     })
-    void messagesAreCorruptedByTheirComponents(int variant, String text) {
+    void corruptionChangesMessageFields(int variant, String text) {
         Script script = Script.start().hold().command("go").follow("deliver c1 -> n1 go #1")
                 .follow("corrupt n1 -> n2 Order[amount=1, paid=false, item=book] #1 variant " + variant).settle();
         try (Rig rig = run("order", script)) {

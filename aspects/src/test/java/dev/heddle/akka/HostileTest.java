@@ -11,17 +11,17 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hostile deeds in every callback of an actor and every hook of a scenario, with the exit code that each leads to.
+ * Tests the exit code for each kind of misbehavior in each actor callback and scenario hook.
  *
- * <p>The codes are those of docs/cli.md: 10 a violation that replays, 2 a mistake in the scenario, 13 a deed that
- * cannot be controlled, 0 nothing found.
+ * <p>The codes are defined in docs/cli.md: 10 for a reproducible violation, 2 for an error in the scenario, 13 for
+ * uncontrolled behavior, and 0 if nothing was found.
  */
 class HostileTest {
     private static final int PLACE_WIDTH = 22;
 
     /**
-     * A row is a place; a cell is the exit code for the deed above it, or - for one that is not tried there. Akka only
-     * logs what {@code preRestart}, {@code postStop} and adapters throw.
+     * Expected exit codes by location (row) and misbehavior (column); "-" marks an untested combination. Akka only logs
+     * exceptions from {@code preRestart}, {@code postStop} and adapters.
      */
     private static final String EXPECTED = """
             place                 throw overflow memory linkage death exit halt security interrupt loop wait null huge
@@ -71,7 +71,7 @@ class HostileTest {
             """;
 
     @Test
-    void eachDeedEndsInItsExitCode() throws Exception {
+    void eachMisbehaviorHasTheExpectedExitCode() throws Exception {
         List<String> lines = EXPECTED.lines().toList();
         List<String> deeds = List.of(lines.get(0).substring(PLACE_WIDTH).split(" +"));
         ExecutorService threads = Executors.newFixedThreadPool(8);

@@ -11,7 +11,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The application's log belongs to the step that wrote it. */
+/** Application log lines are attributed to the step that wrote them. */
 class LogTest {
     private static List<LogLine> logged(String caseName) {
         try (Rig rig = Rig.of("Logged", caseName)) {
@@ -25,7 +25,7 @@ class LogTest {
     }
 
     @Test
-    void everyWayToLogIsRecordedFromInfoOn() {
+    void allLoggersAreRecordedAtInfoAndAbove() {
         assertEquals(
                 List.of(new LogLine("n1", "INFO", "akka go"), new LogLine("n1", "WARN", "slf4j 1 of 2"),
                         new LogLine("n1", "ERROR", "fluent value: java.lang.IllegalStateException: cause"),
@@ -41,7 +41,7 @@ class LogTest {
     }
 
     @Test
-    void ofAFloodTheBeginningIsKept() {
+    void excessiveLogOutputIsTruncated() {
         List<LogLine> lines = logged("flood");
         assertEquals(1_000, lines.size());
         assertEquals("line 999", lines.get(999).text());

@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages are the engine's, whichever way Akka carries them. */
+/** The engine controls every message, regardless of how Akka sends it. */
 class MessagesTest {
     private static Rig run(String caseName, Script script) {
         return Rig.of("Messages", caseName).run(script);
@@ -38,7 +38,7 @@ class MessagesTest {
     }
 
     @Test
-    void anAnswerSaysWhichCommandItIsForHoweverLateAndWhoeverGivesIt() {
+    void lateOrDelegatedResponseIsMatchedToItsCommand() {
         try (Rig rig = run("stash", Script.start().command("go").command("go").command("open"))) {
             assertEquals(List.of("2 opened", "0 unstashed", "1 unstashed"), answers(rig));
         }
@@ -98,7 +98,7 @@ class MessagesTest {
     }
 
     @Test
-    void routersSendInTheNameOfWhoeverRoutes() {
+    void routedMessagesAreAttributedToTheSender() {
         try (Rig rig = run("router", Script.start().command("go"))) {
             assertEquals(List.of("from $a", "from $b"), rig.responses());
             assertTrue(rig.events().contains("n1 -> n1/pool/$a: work"), rig.events().toString());
@@ -135,7 +135,7 @@ class MessagesTest {
         }
     }
 
-    /** A mailbox holds one message at a time, so priorities have no say: which message goes first is the strategy's. */
+    /** A mailbox holds one message at a time, so the strategy decides the order and priorities have no effect. */
     @Test
     void priorityMailboxesDeliver() {
         try (Rig rig = run("priority", Script.start().hold().command("slow").command("urgent").settle())) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The same control over Akka 2.6.0 on Scala 2.12, with the same class files. */
+/** Runs the same compiled scenarios on Akka 2.6.0 and Scala 2.12. */
 class OldestAkkaTest {
     private static TargetClassPath opened;
 
@@ -54,7 +54,7 @@ class OldestAkkaTest {
         }
     }
 
-    /** But for the receive timeout, which 2.6.0 itself goes on with when it is cancelled in its own handler. */
+    /** Omits the receive timeout, which Akka 2.6.0 keeps running if it is cancelled in its own handler. */
     @Test
     void timersAndTasks() {
         for (String name : List.of("timers", "fsm", "scheduler", "clock")) {

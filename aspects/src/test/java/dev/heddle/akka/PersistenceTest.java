@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Persistent actors store their events in a simulated database, whichever the application names. */
+/** Persistent actors use a simulated database, regardless of the configured plugin. */
 class PersistenceTest {
     private static TargetClassPath classPath;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Everything at once: the same seed gives the same bytes, however the system was used before. */
+/** A seed produces identical traces, regardless of what the actor system ran before. */
 class ReuseTest {
     private static final int RUNS = 40;
 
@@ -96,12 +96,12 @@ class ReuseTest {
     }
 
     @Test
-    void faultsAndWeightsAreTheScenarios() {
+    void faultsAndWeightsComeFromTheScenario() {
         assertEquals(Set.copyOf(Faults.ALL), torture(NetworkKind.UDP).faults());
         assertEquals(0.05, torture(NetworkKind.UDP).preferences().weights().get("skew"));
     }
 
-    /** What any fault did is found again by its line. */
+    /** Every fault can be replayed from its line in the schedule. */
     @ParameterizedTest
     @EnumSource(NetworkKind.class)
     void everyFaultReplays(NetworkKind network) throws ScheduleException {

@@ -38,7 +38,7 @@ final class Rig implements AutoCloseable {
         this.coordinator = coordinator;
     }
 
-    /** A case of one of the scenarios, with two nodes on a fifo network. */
+    /** Creates a rig for a scenario case, with two nodes on a FIFO network. */
     static Rig of(String scenario, String caseName) {
         return of(scenario, caseName, RunOptions.on(NetworkKind.FIFO));
     }
@@ -47,7 +47,7 @@ final class Rig implements AutoCloseable {
         return of(target(scenario, 2, options.network(), Map.of("case", caseName)), options);
     }
 
-    /** A case with a class path of its own. */
+    /** Creates a rig that loads the scenario from the given class path. */
     static Rig of(TargetClassPath opened, String scenario, String caseName) {
         RunOptions options = RunOptions.on(NetworkKind.FIFO);
         return of(target(opened, scenario, 2, options.network(), Map.of("case", caseName)), options);
@@ -57,7 +57,6 @@ final class Rig implements AutoCloseable {
         return new Rig(new Coordinator(target, target.invariants(), options));
     }
 
-    /** A scenario's target. */
     static Target target(String scenario, int nodes, NetworkKind network, Map<String, String> options) {
         return target(TARGET_PATH, scenario, nodes, network, options);
     }
@@ -78,7 +77,7 @@ final class Rig implements AutoCloseable {
         return classPath("(akka-actor|scala-|config-).*");
     }
 
-    /** The test classes and the jars of the class path of this test whose names match. */
+    /** Returns the test classes and the matching jars on this test's class path. */
     static List<Path> classPath(String jars) {
         String maven = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         return Stream.concat(Stream.of(BUILD.resolve("test-classes")),
@@ -87,7 +86,7 @@ final class Rig implements AutoCloseable {
                 .toList();
     }
 
-    /** The oldest Akka that is supported, on the older Scala; without typed actors. */
+    /** Returns a class path with the oldest supported Akka, on Scala 2.12 and without typed actors. */
     static TargetClassPath oldestAkka() throws IOException {
         try (Stream<Path> jars = Files.list(BUILD.resolve("oldest-akka"))) {
             return TargetClassPath.open(Stream.concat(Stream.of(BUILD.resolve("test-classes")), jars.sorted()).toList(),
@@ -95,7 +94,7 @@ final class Rig implements AutoCloseable {
         }
     }
 
-    /** Runs one execution by a script: {@code fire} lets timers fire when nothing else is left, at most so often. */
+    /** Runs one scripted execution. */
     Rig run(Script script) {
         run(script.seed(), script);
         return this;
@@ -119,7 +118,7 @@ final class Rig implements AutoCloseable {
         return coordinator;
     }
 
-    /** What happened, a line for each event. */
+    /** Returns one line per executed event. */
     List<String> events() {
         List<String> lines = new ArrayList<>();
         for (Event event : coordinator.world().history().events()) {
@@ -136,12 +135,12 @@ final class Rig implements AutoCloseable {
         return lines;
     }
 
-    /** What clients were told. */
+    /** Returns the responses sent to clients. */
     List<String> responses() {
         return coordinator.world().history().responses().stream().map(Response::text).toList();
     }
 
-    /** The exceptions that left an actor, by actor. */
+    /** Returns the uncaught exceptions, each with its actor. */
     List<String> failures() {
         return failures;
     }

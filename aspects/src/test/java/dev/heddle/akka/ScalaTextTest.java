@@ -15,7 +15,7 @@ import scala.collection.immutable.List;
 import scala.collection.immutable.Map$;
 import scala.util.Left;
 
-/** Scala's collections and case classes show the fields of what they hold. */
+/** The text of Scala collections and case classes includes the fields of their elements. */
 class ScalaTextTest {
     private static final class Item {
         private final int price;
@@ -64,7 +64,7 @@ class ScalaTextTest {
     }
 
     @Test
-    void whatCannotChangeIsNotCaptured() {
+    void immutableValuesAreNotCaptured() {
         List<Object> constant = list("a", new Item(2), new Some<>(1));
         assertSame(constant, ObjectText.capture(constant));
     }

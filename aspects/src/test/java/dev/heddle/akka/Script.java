@@ -14,8 +14,8 @@ import java.util.Deque;
 import java.util.function.Function;
 
 /**
- * A strategy that boots every node, does what it was told, and delivers whatever comes of each thing
- * before it does the next: messages first, then tasks; timers only when told to.
+ * A strategy that boots every node and then performs scripted actions. After each action it runs all pending messages,
+ * then tasks. Timers fire only if the script says so.
  */
 final class Script implements Strategy {
     private final Deque<Function<World, Action>> todo = new ArrayDeque<>();
@@ -36,7 +36,7 @@ final class Script implements Strategy {
         return seed;
     }
 
-    /** A client sends a command to n1. */
+    /** Sends a client command to n1. */
     Script command(String text) {
         return command("n1", text);
     }
@@ -56,7 +56,7 @@ final class Script implements Strategy {
         return this;
     }
 
-    /** Makes happen what a line of a schedule says. */
+    /** Executes the event on the given schedule line. */
     Script follow(String line) {
         todo.add(world -> {
             Action action = Match.EXACT.find(Faults.VOCABULARY.parse(line), world);
@@ -74,7 +74,7 @@ final class Script implements Strategy {
         return this;
     }
 
-    /** From here on delivers nothing until {@link #settle}. */
+    /** Suspends deliveries until {@link #settle}. */
     Script hold() {
         todo.add(world -> {
             eager = false;

@@ -14,7 +14,7 @@ class ServiceCallsTest {
         try (Rig rig = Rig.of("Paying", "").run(Script.start().command("pay"))) {
             assertEquals(List.of("charged 3 of 3"), rig.responses());
             assertEquals(List.of("c1 -> n1: pay", "run n1 callback of Payments.charge(3)"), rig.events());
-            // The stand-in begins each execution anew.
+            // The stand-in is reset for each execution.
             assertEquals(List.of("charged 3 of 3"), rig.run(Script.start().command("pay")).responses());
         }
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** An actor that sleeps takes virtual time, and nothing but that actor waits. */
+/** Sleeping takes virtual time and blocks only the sleeping actor. */
 @Timeout(60)
 class SleepingTest {
     private static Rig run(String caseName, Script script) {
@@ -28,7 +28,7 @@ class SleepingTest {
     }
 
     @Test
-    void othersGoOnWhileItsOwnMessagesWait() {
+    void sleepBlocksOnlyTheSleepingActor() {
         Script script = Script.start().command("nap").command("n1", "next").command("n2", "meanwhile").fire();
         try (Rig rig = run("handler", script)) {
             assertEquals(List.of("c1 -> n1: nap", "c1 -> n2: meanwhile", "fire n1 wake-up", "c1 -> n1: next"),
@@ -59,7 +59,7 @@ class SleepingTest {
     }
 
     @Test
-    void aCrashMeansThatTheRestNeverHappens() {
+    void crashAbortsASleepingHandler() {
         Script script = Script.start().command("nap").crash("n1").recover("n1").command("read");
         try (Rig rig = run("stubborn", script)) {
             assertEquals(List.of("0"), rig.responses());
@@ -83,7 +83,7 @@ class SleepingTest {
     }
 
     @Test
-    void aFutureThatSleepsKeepsNobodyWaiting() {
+    void sleepingFutureBlocksNoActor() {
         try (Rig rig = run("future", Script.start().command("go").command("hello").fire())) {
             assertEquals(List.of("hello", "from a future"), rig.responses());
         }
@@ -98,7 +98,7 @@ class SleepingTest {
     }
 
     @Test
-    void whoSleepsWithALockKeepsNobodyWaitingForEver() {
+    void sleepingWithALockDoesNotDeadlock() {
         for (String caseName : List.of("monitor", "lock")) {
             Script script = Script.start().command("nap").command("n2", "nap").fire().fire().fire().fire();
             try (Rig rig = run(caseName, script)) {

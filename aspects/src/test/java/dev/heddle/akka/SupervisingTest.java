@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Exceptions are reported, and supervision goes on as Akka does it. */
+/** Exceptions are reported, and Akka's supervision proceeds as usual. */
 class SupervisingTest {
     private static final String THROWN = "java.lang.IllegalStateException: ";
 
@@ -29,7 +29,7 @@ class SupervisingTest {
         }
     }
 
-    /** Supervision escalates it up to the guardian, which ends the actor system of an application. */
+    /** Normally an {@code Error} escalates to the guardian, which terminates the actor system. */
     @Test
     void errorEndsItsNodeAndNoOther() {
         Script script = Script.start().command("count").command("n2", "count").command("assert").command("count")
@@ -42,7 +42,7 @@ class SupervisingTest {
     }
 
     @Test
-    void constructorsFailureIsTheTargets() {
+    void constructorFailureIsATargetFailure() {
         try (Rig rig = run("constructor", Script.start())) {
             assertEquals(List.of("n1: " + THROWN + "cannot be made", "n2: " + THROWN + "cannot be made"),
                     rig.failures());
@@ -73,21 +73,21 @@ class SupervisingTest {
     }
 
     @Test
-    void whatSupervisionDoesNotCatchIsReported() {
+    void unsupervisedExceptionsAreReported() {
         try (Rig rig = run("task", Script.start().command("fatal"))) {
             assertEquals(List.of("n1: java.lang.LinkageError: past supervision"), rig.failures());
         }
     }
 
     @Test
-    void anEndlessRecursionIsTheTargets() {
+    void stackOverflowIsATargetFailure() {
         try (Rig rig = run("task", Script.start().command("deep"))) {
             assertEquals(List.of("n1: java.lang.StackOverflowError"), rig.failures());
         }
     }
 
     @Test
-    void memoryThatRunsOutIsUncontrolledSinceNoRunCouldRepeatIt() {
+    void outOfMemoryIsUncontrolledBehavior() {
         try (Rig rig = run("task", Script.start().command("memory"))) {
             assertEquals("n1 ran out of memory (Java heap space)", rig.uncontrolled());
         }

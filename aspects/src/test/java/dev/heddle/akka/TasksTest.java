@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tasks are events, whatever pool they would have gone to. */
+/** Tasks become events, regardless of their executor. */
 class TasksTest {
     private static Rig run(String caseName, Script script) {
         return Rig.of("Tasks", caseName).run(script);
@@ -69,7 +69,7 @@ class TasksTest {
     }
 
     @Test
-    void futureThatComesLaterIsATimer() {
+    void delayedFutureIsATimer() {
         try (Rig rig = run("after", Script.start().command("go").fire())) {
             assertEquals(List.of("after"), rig.responses());
         }

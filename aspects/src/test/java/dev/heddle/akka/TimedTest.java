@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Timers are the engine's, with names that people know. */
+/** The engine controls timers and gives them readable names. */
 class TimedTest {
     private static Rig run(String caseName, Script script) {
         return Rig.of("Timed", caseName).run(script);
@@ -27,7 +27,7 @@ class TimedTest {
     }
 
     @Test
-    void firingIsOneStepAndArmsThePeriodicOnesAnew() {
+    void firingTakesOneStepAndRearmsPeriodicTimers() {
         try (Rig rig = run("timers", Script.start().command("go").fire().fire().fire().fire())) {
             assertEquals(List.of("c1 -> n1: go", "fire n1 one", "fire n1 three", "fire n1 2", "fire n1 three"),
                     rig.events());
@@ -60,7 +60,7 @@ class TimedTest {
     }
 
     @Test
-    void whatARunnableSendsToItsOwnNodeArrivesInTheSameStep() {
+    void localMessageFromARunnableArrivesInTheSameStep() {
         try (Rig rig = run("scheduler", Script.start().command("go").fire().fire().command("cancel").fire())) {
             assertEquals(List.of("c1 -> n1: go", "fire n1 message", "fire n1 again", "c1 -> n1: cancel",
                     "fire n1 Timed.lambda"), rig.events());
@@ -70,7 +70,7 @@ class TimedTest {
     }
 
     @Test
-    void aReceiveTimeoutThatHasExpiredReachesAnActorThatCancelsIt() {
+    void expiredReceiveTimeoutArrivesDespiteCancellation() {
         Script late = Script.start().command("go").hold().command("off")
                 .follow("expire n1 ReceiveTimeout #1").follow("deliver c1 -> n1 off #1")
                 .follow("fire n1 ReceiveTimeout #1");
@@ -80,7 +80,7 @@ class TimedTest {
     }
 
     @Test
-    void aPeriodicTimerThatHasExpiredReachesAnActorThatCancelsItOnceMore() {
+    void expiredPeriodicTimerArrivesOnceAfterCancellation() {
         Script late = Script.start().command("go").hold().command("cancel")
                 .follow("expire n1 again #1").follow("deliver c1 -> n1 cancel #1").follow("fire n1 again #1");
         try (Rig rig = run("scheduler", late)) {
@@ -90,7 +90,7 @@ class TimedTest {
     }
 
     @Test
-    void akkaDiscardsTheMessageOfATimerByKeyThatIsCancelledWhileTheMessageWaits() {
+    void cancellingAKeyedTimerDiscardsItsQueuedMessage() {
         Script late = Script.start().command("go").hold().command("cancel")
                 .follow("expire n1 one #1").follow("deliver c1 -> n1 cancel #1").follow("fire n1 one #1");
         try (Rig rig = run("timers", late)) {
@@ -102,7 +102,7 @@ class TimedTest {
     }
 
     @Test
-    void fuzzingLetsOnlyMessagesWaitThatOutliveTheCancellingOfTheirTimers() {
+    void fuzzingDelaysOnlyTimerMessagesThatSurviveCancellation() {
         assertEquals(List.of("ReceiveTimeout"), mayExpire("receiveTimeout"));
         assertEquals(List.of("Timed.lambda", "again", "message"), mayExpire("scheduler"));
         assertEquals(List.of(), mayExpire("timers"));
@@ -117,14 +117,14 @@ class TimedTest {
     }
 
     @Test
-    void virtualTimePassesByTimers() {
+    void timersAdvanceVirtualTime() {
         try (Rig rig = run("clock", Script.start().command("go").fire())) {
             assertEquals(List.of("5000000000"), rig.responses());
         }
     }
 
     @Test
-    void crashForgetsThem() {
+    void crashCancelsTimers() {
         try (Rig rig = run("many", Script.start().fire().crash("n1"))) {
             assertEquals(List.of(), armed(rig));
         }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Typed actors are under the same control. */
+/** The engine controls typed actors as it does classic actors. */
 class TypedTest {
     private static Rig run(String caseName, Script script) {
         return Rig.of("TypedCases", caseName).run(script);
@@ -55,7 +55,7 @@ class TypedTest {
         }
     }
 
-    /** What was sent is shown, not what Akka makes of it; the scenario's own text is that of what was sent. */
+    /** Both default and custom texts describe the original message, not Akka's wrapper. */
     @Test
     void messageAdapters() {
         try (Rig rig = run("adapter", Script.start().command("go"))) {
@@ -66,21 +66,21 @@ class TypedTest {
         }
     }
 
-    /** The result of a future is shown as it is, whichever of the two interfaces it is piped by. */
+    /** The result of a future is shown unwrapped, with both the Java and the Scala API. */
     @ParameterizedTest
     @CsvSource({"java, 7", "scala, 7", "nothing, Success(null)",
         "failing, java.lang.IllegalStateException: no"})
-    void whatIsPipedToOneselfIsShownAsItIs(String command, String text) {
+    void pipedResultIsShownUnwrapped(String command, String text) {
         try (Rig rig = run("piped", Script.start().command(command))) {
             assertEquals(List.of("n1 -> n1: " + text),
                     rig.events().stream().filter(line -> line.startsWith("n1 -> n1")).toList());
         }
     }
 
-    /** A message that is to be adapted is corrupted itself, and adapted then. */
+    /** Corruption applies to the original message, before the adapter runs. */
     @ParameterizedTest
     @CsvSource({"1, Order[amount=2, Success(Order[amount=1", "2, Order[amount=1, Success(Order[amount=2"})
-    void anAdaptedMessageIsCorruptedByItsComponents(int occurrence, String first, String second) {
+    void messageIsCorruptedBeforeItIsAdapted(int occurrence, String first, String second) {
         String order = " n2 -> n1 Order[amount=1, paid=false, item=book] #";
         Script script = Script.start().hold().command("go")
                 .follow("deliver c1 -> n1 go #1").follow("deliver n1 -> n2 Offer #1");
@@ -92,9 +92,9 @@ class TypedTest {
         }
     }
 
-    /** What strategies go by is the kind of what was sent, which Akka hands over in a kind of its own. */
+    /** Strategies see the kind of the original message, not the kind of Akka's wrapper. */
     @Test
-    void theKindOfAnAdaptedMessageIsThatOfWhatWasSent() {
+    void adaptedMessageKeepsItsOriginalKind() {
         try (Rig rig = Rig.of("TypedCases", "adapterWritten")) {
             List<String> kinds = new ArrayList<>();
             Script script = Script.start().command("go");
@@ -110,7 +110,7 @@ class TypedTest {
     }
 
     @Test
-    void textsOfAdaptersAndQuestionsRepeat() {
+    void adapterAndAskTextsAreDeterministic() {
         RunOptions fresh = RunOptions.on(NetworkKind.FIFO).withFreshSystems(true);
         for (String name : List.of("ask", "adapter", "supervised")) {
             try (Rig reused = run(name, Script.start().command("go"));
@@ -178,9 +178,9 @@ class TypedTest {
         }
     }
 
-    /** Nobody but the till is sent a command, at whatever stage; the typed message says whom to answer. */
+    /** Only the till ever receives commands, and each command carries its reply address. */
     @Test
-    void commandsGoToSomeNodesAndSayWhomToAnswer() {
+    void commandsGoToSelectedNodesWithAReplyAddress() {
         Target target = Rig.target("TypedTill", 2, NetworkKind.FIFO, Map.of());
         FuzzSettings settings = new FuzzSettings(target.workload(), 2, 9, Set.of(), Map.of());
         try (Coordinator coordinator = new Coordinator(target, List.of(), RunOptions.on(NetworkKind.FIFO))) {

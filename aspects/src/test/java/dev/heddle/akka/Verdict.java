@@ -29,12 +29,12 @@ import java.util.stream.Collectors;
 /**
  * The result of a short campaign on a scenario, as {@code heddle fuzz} reports it.
  *
- * @param exitCode 10 for a violation that replays, 11 for one that does not, 2 for a mistake in the scenario, 13 for a
- *     deed that cannot be controlled, 0 if nothing was found, and 1 for a defect of Heddle
- * @param report the violation, the mistake or the deed; empty if nothing was found
+ * @param exitCode 10 for a violation that replays, 11 for one that does not, 2 for an error in the scenario, 13 for
+ *     uncontrolled behavior, 0 if nothing was found, and 1 for a bug in Heddle
+ * @param report a description of the problem; empty if nothing was found
  */
 record Verdict(int exitCode, String report) {
-    /** Runs a campaign in threads of its own. Those that hang are released in the end. */
+    /** Runs a campaign on separate threads, and releases any hung threads afterwards. */
     static Verdict of(String scenario, Map<String, String> options) throws Exception {
         ThreadGroup group = new ThreadGroup(scenario + " " + options);
         FutureTask<Verdict> campaign = new FutureTask<>(() -> fuzz(scenario, options));

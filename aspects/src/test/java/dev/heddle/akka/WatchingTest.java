@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Deaths are known to whoever watches, and to nobody else. */
+/** Only watchers are notified when an actor terminates. */
 class WatchingTest {
     private static Rig run(String caseName, Script script) {
         return Rig.of("Watching", caseName).run(script);
@@ -21,7 +21,7 @@ class WatchingTest {
     }
 
     @Test
-    void noticeIsNeverLost() {
+    void terminationNoticeIsNeverLost() {
         try (Rig rig = run("peer", Script.start().hold().crash("n2").recover("n2").settle().command("say"))) {
             assertEquals(List.of("terminated true"), rig.responses());
         }
@@ -35,14 +35,14 @@ class WatchingTest {
     }
 
     @Test
-    void watchingOneThatIsDownTellsAtOnce() {
+    void watchingACrashedNodeNotifiesImmediately() {
         try (Rig rig = run("peer", Script.start().crash("n2").command("go").command("say"))) {
             assertEquals(2, rig.events().stream().filter("n2 -> n1: Terminated(n2)"::equals).count());
         }
     }
 
     @Test
-    void referenceOfADeadIncarnationIsStillTheAddress() {
+    void staleReferenceReachesTheCurrentIncarnation() {
         try (Rig rig = run("rawPeer", Script.start().command("meet").crash("n2").recover("n2").command("watch"))) {
             assertEquals(List.of("incarnation 2"), rig.responses());
             assertEquals(0, rig.events().stream().filter("n2 -> n1: Terminated(n2)"::equals).count());
@@ -83,7 +83,7 @@ class WatchingTest {
     }
 
     @Test
-    void crashedNodeIsMute() {
+    void crashedNodeHasNoEffects() {
         try (Rig rig = run("loud", Script.start().crash("n1").recover("n1"))) {
             assertEquals(2, rig.events().size(), rig.events().toString());
             assertEquals(List.of(), rig.failures());

@@ -8,10 +8,10 @@ import akka.actor.Props;
 import dev.heddle.api.Scenario;
 import org.junit.jupiter.api.Test;
 
-/** An Akka that is not woven, as the one on this test's own class path, is refused. */
+/** Unwoven Akka, such as the copy on this test's class path, is rejected. */
 class WeavingTest {
     @Test
-    void saysWhatToDo() {
+    void unwovenAkkaIsRejectedWithAFix() {
         Scenario scenario = Scenario.of(Scenario.node("n1", node -> Props.empty()));
 
         IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> new AkkaTarget(scenario));

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A wrong use of the scenario API is explained in one sentence. */
+/** Misuse of the scenario API is explained in one sentence. */
 class WrongUseTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -46,7 +46,7 @@ class WrongUseTest {
             new actor, a Behavior or Props
             no scenario | dev.heddle.scenarios.Wrong.wrong returned null; return Scenario.of(…)
             """)
-    void isExplained(String mistake, String explanation) {
+    void misuseIsExplained(String mistake, String explanation) {
         assertEquals(explanation, explain(mistake).replaceAll(" \\(at .*\\)", ""));
     }
 

@@ -11,7 +11,7 @@ class CorruptionsTest {
     private record Store(Entry entry, boolean last, List<String> tags) {}
 
     @Test
-    void eachCopyHasOneOtherValue() {
+    void eachCopyDiffersInOneValue() {
         List<String> tags = List.of("a");
         assertEquals(
                 List.of(new Store(new Entry("w", 1), true, tags), new Store(new Entry("v", 2), true, tags),

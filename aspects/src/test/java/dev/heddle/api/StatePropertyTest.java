@@ -58,7 +58,7 @@ class StatePropertyTest {
         assertEquals("a is second; memory is [first, second]", monitor.atEnd(later, true).detail());
     }
 
-    /** Texts take much longer than the property itself. */
+    /** Rendering states costs much more than checking the property. */
     @Test
     void statesBecomeTextOnlyForAViolation() {
         Monitor monitor = monitor(Scenario.of(a, b).eventually(

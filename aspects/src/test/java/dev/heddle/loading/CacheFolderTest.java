@@ -37,7 +37,7 @@ class CacheFolderTest {
     }
 
     @Test
-    void removesTheFilesNotUsedForLongest(@TempDir Path folder) throws IOException {
+    void evictsLeastRecentlyUsedFiles(@TempDir Path folder) throws IOException {
         for (String name : List.of("oldest", "older", "newest")) {
             try (RandomAccessFile sparse = new RandomAccessFile(folder.resolve(name + ".classes").toFile(), "rw")) {
                 sparse.setLength(100 << 20);

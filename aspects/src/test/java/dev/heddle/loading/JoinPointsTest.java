@@ -21,7 +21,7 @@ class JoinPointsTest {
     }
 
     @Test
-    void occurWhereSomethingIsCalledSaveInLibraries() {
+    void occurAtCallSitesExceptInLibraries() {
         JoinPoints joinPoints = new JoinPoints(name -> null);
 
         assertTrue(joinPoints.mayOccurIn("my/Own", WITH_CALL));

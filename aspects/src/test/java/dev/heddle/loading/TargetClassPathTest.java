@@ -48,7 +48,7 @@ class TargetClassPathTest {
     }
 
     @Test
-    void definesWhatLinksToAkkaBesideItAndSharesTheRest() throws Exception {
+    void isolatesAkkaDependentClassesAndSharesTheRest() throws Exception {
         try (TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(TestClassPath.newestAkka()))) {
             for (String own : List.of("akka.actor.ActorRef", "scala.Option", "dev.heddle.akka.ControlledDispatcher",
                     TargetClassPath.aspects(getClass().getClassLoader()).get(0), "org.slf4j.Logger",
@@ -72,7 +72,7 @@ class TargetClassPathTest {
     }
 
     @Test
-    void hidesWhatTheParentHasOfAnotherAkka() throws IOException {
+    void hidesTheAkkaOfTheParentLoader() throws IOException {
         try (TargetClassPath opened = TestClassPath.open(TestClassPath.oldestAkka())) {
             assertThrows(ClassNotFoundException.class, () -> opened.loader().loadClass("akka.actor.typed.ActorRef"));
         }
@@ -86,7 +86,7 @@ class TargetClassPathTest {
     }
 
     @Test
-    void isOfNoUseOnceClosed() {
+    void cannotBeUsedAfterClose() {
         TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(TestClassPath.newestAkka()));
         opened.close();
 

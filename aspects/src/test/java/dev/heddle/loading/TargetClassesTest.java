@@ -88,7 +88,7 @@ class TargetClassesTest {
         assertTrue(totalSize() < size * 1.1, "Akka was woven again: " + size + " bytes, now " + archives());
     }
 
-    /** A library's call is one that blocks, or not, by a supertype that only the application's folder shows. */
+    /** Whether a library call blocks depends on a supertype that exists only in the application's folder. */
     @Test
     void dependOnSupertypesElsewhereOnTheClassPath() throws Exception {
         Path classes = folder.resolve("classes");

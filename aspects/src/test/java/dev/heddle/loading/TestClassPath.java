@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The class paths from which the tests of loading load their targets. */
+/** Class paths for the class loading tests. */
 final class TestClassPath {
 
     private static final Path BUILD = Path.of(System.getProperty("basedir", "."), "target");
 
     private TestClassPath() {}
 
-    /** The newest supported Akka, by Maven's class path of this test. */
+    /** Returns the newest supported Akka, taken from this test's class path. */
     static List<Path> newestAkka() {
         return Stream.of(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                 .split(File.pathSeparator))
@@ -23,7 +23,7 @@ final class TestClassPath {
                 .toList();
     }
 
-    /** The oldest supported Akka, on Scala 2.12. */
+    /** Returns the oldest supported Akka, on Scala 2.12. */
     static List<Path> oldestAkka() throws IOException {
         try (Stream<Path> jars = Files.list(BUILD.resolve("oldest-akka"))) {
             return jars.sorted().toList();

@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** An actor system with one actor and one message; tells the message and what aspects made of a dispatcher. */
+/** An actor system with one actor and one message. Reports the message and how the dispatcher was woven. */
 public final class Delivery implements Callable<List<String>> {
 
     @Override

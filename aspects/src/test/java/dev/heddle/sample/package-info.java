@@ -1,2 +1,2 @@
-/** A user's scenario, which the tests of loading load as a target. */
+/** A sample scenario for the class loading tests. */
 package dev.heddle.sample;

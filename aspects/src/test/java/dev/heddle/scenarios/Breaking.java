@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Uncontrolled behavior: each command does one such thing. Those that end in {@code free} do not wait. */
+/** Triggers one kind of uncontrolled behavior per command. Commands that end in {@code free} do not block. */
 public final class Breaking extends Cases {
-    /** A thread that the engine does not know, which the test starts and hands a reference. */
+    /** A reference for use by a thread that the test starts outside the engine's control. */
     private static volatile ActorRef known;
 
     private static final Map<String, Wait> WAITS = new TreeMap<>();
@@ -93,7 +93,7 @@ public final class Breaking extends Cases {
         });
         add("foreign", node -> (me, m) -> {
             if (m.equals("go")) {
-                // Stands for a library that has threads of its own: it calls back from one of them.
+                // Simulates a library that calls back from its own thread.
                 ForeignLibrary.callBack(() -> node.ref("n2").tell("from elsewhere", ActorRef.noSender()));
             } else if (m.equals("raw")) {
                 ForeignLibrary.callBack(() -> me.getSelf().tell("from elsewhere", ActorRef.noSender()));

@@ -17,21 +17,21 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Scenarios by name, of which the option {@code case} chooses one; commands are texts, sent as they are. */
+/** Named scenarios, selected by the option {@code case}. Commands are plain strings. */
 abstract class Cases {
     private final Map<String, Function<NodeContext, Props>> cases = new LinkedHashMap<>();
 
-    /** Adds a case whose nodes are actors of one function. */
+    /** Adds a case whose nodes handle all messages with one function. */
     void add(String name, Function<NodeContext, BiConsumer<Scripted, Object>> body) {
         addProps(name, node -> Scripted.props(body.apply(node)));
     }
 
-    /** Adds a case by the props of its nodes. */
+    /** Adds a case whose nodes are created from the given props. */
     void addProps(String name, Function<NodeContext, Props> props) {
         cases.put(name, props);
     }
 
-    /** How a case writes its messages, or null where they write themselves. */
+    /** Returns the message formatter of a case, or null for the default. */
     Function<Object, String> written(String caseName) {
         return null;
     }
@@ -58,7 +58,7 @@ abstract class Cases {
                 .config(config(name));
     }
 
-    /** What an actor of one function does; {@code props} for a child of one. */
+    /** Returns the props of a child actor that handles all messages with {@code body}. */
     static Props child(BiConsumer<Scripted, Object> body) {
         return Scripted.props(body);
     }

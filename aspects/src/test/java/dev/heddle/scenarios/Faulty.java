@@ -7,12 +7,12 @@ import dev.heddle.api.NodeContext;
 import dev.heddle.harness.disk.Disk;
 import java.time.Duration;
 
-/** Nodes to which faults happen. */
+/** Scenarios for the fault injection tests. */
 public final class Faulty extends Cases {
-    /** A message with contents. */
+    /** A message with fields that can be corrupted. */
     record Order(int amount, boolean paid, String item) {}
 
-    /** What a handler does with a throwable that ends it. */
+    /** The ways a handler can react to the throwable that aborts it. */
     private enum Caught {
         RETHROWN, SWALLOWED, WRAPPED
     }
@@ -52,7 +52,7 @@ public final class Faulty extends Cases {
         });
     }
 
-    /** A node that persists in two steps, and does what it can when it ends. */
+    /** A node that persists in two steps and attempts further side effects when it stops. */
     private static final class Persistent extends AbstractActor {
         private final NodeContext node;
         private final Disk disk;

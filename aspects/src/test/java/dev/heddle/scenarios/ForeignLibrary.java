@@ -3,8 +3,8 @@ package dev.heddle.scenarios;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Stands for a library that is not woven and has threads of its own. It is woven, as a matter of fact,
- * but calls the JDK by method references, which are no call sites that an aspect sees.
+ * Simulates an unwoven library with its own threads. This class is woven, but it calls the JDK through method
+ * references, which the aspects do not see.
  */
 final class ForeignLibrary {
     private ForeignLibrary() {}
@@ -13,7 +13,7 @@ final class ForeignLibrary {
         void run() throws InterruptedException;
     }
 
-    /** Runs something on another thread and waits until it is over. */
+    /** Runs {@code body} on another thread and waits for it to finish. */
     static void callBack(Runnable body) {
         Thread thread = new Thread(body, "foreign");
         Interruptible start = thread::start;
@@ -26,7 +26,7 @@ final class ForeignLibrary {
         }
     }
 
-    /** A lock that a thread took which is no more. */
+    /** Returns a lock held by a thread that has terminated. */
     static ReentrantLock takenLock() {
         ReentrantLock lock = new ReentrantLock();
         callBack(lock::lock);

@@ -30,7 +30,7 @@ import java.util.Optional;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
-/** One node that does one hostile deed ({@code --target-option deed=}) in one place ({@code place=}). */
+/** A node that misbehaves in one way ({@code --target-option deed=}) at one location ({@code place=}). */
 public final class Hostile {
     private String place = "";
     private Deed deed = Deed.NOTHING;
@@ -193,7 +193,7 @@ public final class Hostile {
                 .onFailure(IllegalArgumentException.class, akka.actor.typed.SupervisorStrategy.restart());
     }
 
-    /** A message and a field of the node's state. */
+    /** A value used both as a message and in the node's state. */
     private record Value(Hostile hostile) implements Comparable<Value> {
         @Override
         public String toString() {
@@ -288,7 +288,7 @@ public final class Hostile {
         }
     }
 
-    /** Reads the state; violated at the end if the place is in a message or in the state, so that both are written. */
+    /** Reads the state. If the misbehavior is in a message or the state, fails at the end so that both are rendered. */
     private final class Watching implements Invariant {
         @Override
         public String id() {
@@ -326,7 +326,7 @@ public final class Hostile {
         }
     }
 
-    /** A hostile deed. */
+    /** A kind of misbehavior. */
     @SuppressWarnings("removal")
     private enum Deed {
         NOTHING {
@@ -395,7 +395,7 @@ public final class Hostile {
                 }
             }
         },
-        /** Waits where no advice sees it. */
+        /** Blocks in a call that no advice intercepts. */
         WAIT {
             @Override
             void run() {
@@ -406,7 +406,7 @@ public final class Hostile {
                 }
             }
         },
-        /** Returns null or nothing sensible; see the callers. */
+        /** Returns null or an invalid value; see the callers. */
         NULL {
             @Override
             void run() {}

@@ -22,7 +22,7 @@ import java.util.concurrent.Exchanger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** Actors that do something hostile when a client sends them a command, by the option {@code case}. */
+/** Actors that misbehave when they receive a command, selected by the option {@code case}. */
 public final class HostileActors {
     private final Map<String, Consumer<Scripted>> actors = new TreeMap<>();
 

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Scenarios whose own code or settings are hostile, by the option {@code case}. */
+/** Scenarios with faulty code or settings, selected by the option {@code case}. */
 public final class HostileScenarios {
     private final NodeSpec<Counter, Counter> counter = Scenario.node("counter", n -> new Counter());
     private final Map<String, Supplier<Scenario>> scenarios = new TreeMap<>();
@@ -34,7 +34,7 @@ public final class HostileScenarios {
         }
     }
 
-    /** A command of values that are hard to write and to read. */
+    /** A command whose values are hard to format and parse. */
     record Odd(String text, double number, char sign, Object nothing) {}
 
     public HostileScenarios() {

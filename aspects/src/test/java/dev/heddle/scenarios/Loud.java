@@ -5,7 +5,7 @@ import akka.actor.Props;
 import dev.heddle.api.NodeContext;
 import java.time.Duration;
 
-/** An actor that makes as much noise as it can when it ends. */
+/** An actor that causes as many side effects as possible when it stops. */
 final class Loud extends AbstractActor {
     private final NodeContext node;
 

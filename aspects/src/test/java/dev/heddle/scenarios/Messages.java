@@ -14,7 +14,7 @@ import akka.routing.RoundRobinPool;
 import com.typesafe.config.Config;
 import java.time.Duration;
 
-/** Messages in all the ways in which Akka carries them. */
+/** Scenarios for each way to send a message in Akka. */
 public final class Messages extends Cases {
     public Messages() {
         add("tell", node -> (me, m) -> {
@@ -138,7 +138,7 @@ public final class Messages extends Cases {
         });
     }
 
-    /** An actor without a stash, which no priority mailbox can have. */
+    /** An actor without a stash, because priority mailboxes do not support stashing. */
     static final class Plain extends AbstractActor {
         @Override
         public Receive createReceive() {

@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 import scala.concurrent.duration.Deadline;
 import scala.concurrent.duration.FiniteDuration;
 
-/** The sources of time, chance and identity outside of a program. A command names one, the answer is its value. */
+/** External sources of time, randomness and identity. A command names a source, and the response is its value. */
 public final class Outside extends Cases {
     private static final Random STATIC = new Random();
     private static final SecureRandom STATIC_SECURE = new SecureRandom();
@@ -103,7 +103,7 @@ public final class Outside extends Cases {
         scalas();
     }
 
-    /** Those of Scala's library. */
+    /** Adds the sources in Scala's library. */
     @SuppressWarnings("deprecation")
     private static void scalas() {
         SOURCES.put("scala.Platform", () -> scala.compat.Platform$.MODULE$.currentTime());
@@ -117,7 +117,7 @@ public final class Outside extends Cases {
         SOURCES.put("scala.math", () -> scala.math.package$.MODULE$.random());
     }
 
-    /** The same by method references, which have no call site. */
+    /** Adds sources that are called through method references, which have no call site. */
     private static void references() {
         refer("::nanoTime", System::nanoTime);
         refer("::currentTimeMillis", System::currentTimeMillis);
@@ -155,7 +155,6 @@ public final class Outside extends Cases {
         SOURCES.put(name, source);
     }
 
-    /** The name of each source. */
     public static Set<String> names() {
         return SOURCES.keySet();
     }
@@ -174,7 +173,7 @@ public final class Outside extends Cases {
         });
     }
 
-    /** An extension that draws when it is made, which happens once in an actor system. */
+    /** An extension that draws a random value on creation, which happens once per actor system. */
     private static final class Once implements Extension {
         static final AbstractExtensionId<Once> ID = new AbstractExtensionId<>() {
             @Override

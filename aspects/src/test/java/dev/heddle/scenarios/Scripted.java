@@ -5,10 +5,10 @@ import akka.actor.ActorRef;
 import akka.actor.Props;
 import java.util.function.BiConsumer;
 
-/** An actor of one function; a text that begins with {@code throw} makes it fail. */
+/** An actor defined by one function. It fails on messages that start with {@code throw}. */
 public final class Scripted extends AbstractActorWithStash {
     private final BiConsumer<Scripted, Object> body;
-    /** Whatever the function keeps between messages. */
+    /** State that the function keeps between messages. */
     int count;
     ActorRef asker;
     Object kept;

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
-/** Actors that sleep wherever one can. */
+/** Actors that sleep in every possible context. */
 public final class Sleeping extends Cases {
     private static final long MILLIS = 100;
     private static final Object MONITOR = new Object();

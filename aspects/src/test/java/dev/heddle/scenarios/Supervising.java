@@ -6,7 +6,7 @@ import akka.actor.Kill;
 import akka.actor.Props;
 import akka.actor.Terminated;
 
-/** Exceptions and what supervision makes of them. */
+/** Scenarios for the supervision tests. */
 public final class Supervising extends Cases {
     public Supervising() {
         add("restart", node -> (me, m) -> {
@@ -65,7 +65,7 @@ public final class Supervising extends Cases {
         return 1 + deeper(me, depth + 1) + me.count;
     }
 
-    /** An actor that cannot be made. */
+    /** An actor whose constructor throws. */
     static final class Failing extends AbstractActor {
         Failing() {
             throw new IllegalStateException("cannot be made");

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import scala.concurrent.Await;
 import scala.concurrent.ExecutionContext;
 
-/** Futures of Akka's, Scala's and the JDK's. */
+/** Scenarios that use Akka, Scala and JDK futures. */
 public final class Tasks extends Cases {
     public Tasks() {
         add("scala", node -> (me, m) -> {

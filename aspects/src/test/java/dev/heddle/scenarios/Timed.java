@@ -65,7 +65,7 @@ public final class Timed extends Cases {
         me.kept = scheduler.scheduleAtFixedRate(TICK, TICK, me.getSelf(), "again", executor, me.getSelf());
     }
 
-    /** Timers by key. */
+    /** An actor with keyed timers. */
     static final class WithTimers extends AbstractActorWithTimers {
         private ActorRef asker;
 
@@ -86,7 +86,6 @@ public final class Timed extends Cases {
         }
     }
 
-    /** The states of a lamp. */
     enum Lamp { OFF, ON }
 
     /** A state machine with a state timeout and a named timer. */

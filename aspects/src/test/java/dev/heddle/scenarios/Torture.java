@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A scenario with a bit of everything that could differ from run to run: state machines, questions,
- * stashes, timers, restarts, futures, death watch, selections, typed actors, chance and time.
+ * A scenario that combines many sources of nondeterminism: state machines, asks, stashes, timers, restarts, futures,
+ * death watch, selections, typed actors, randomness and time.
  */
 public final class Torture {
     static Scenario torture(Setup setup) {
@@ -28,7 +28,7 @@ public final class Torture {
                 .weight("crash-point", 0.05).weight("exception", 0.05).weight("storage", 0.05).weight("skew", 0.05);
     }
 
-    /** Any text is a command. */
+    /** Accepts any text as a command. */
     private static final class Anything implements Commands {
         @Override
         public String next(int count, Rng rng) {
@@ -41,7 +41,7 @@ public final class Torture {
         }
     }
 
-    /** A typed child, by the classic actor that is its parent. */
+    /** Returns the props with which a classic parent creates the typed child. */
     static Props typed() {
         return Adapter.props(TortureParts::typed);
     }

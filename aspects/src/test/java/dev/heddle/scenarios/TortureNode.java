@@ -21,7 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /** A node of {@link Torture}. */
 final class TortureNode extends AbstractActorWithTimers {
     private final NodeContext node;
-    /** Its order is that of hashes, hence of uids. */
+    /** The iteration order depends on hash codes, and therefore on actor uids. */
     private final Set<ActorRef> crowd = new HashSet<>();
     private ActorRef machine;
     private ActorRef echo;

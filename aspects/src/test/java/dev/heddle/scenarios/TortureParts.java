@@ -9,14 +9,13 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
 
-/** The actors below a node of {@link Torture}. */
+/** The child actors of a {@link Torture} node. */
 final class TortureParts {
     private TortureParts() {}
 
-    /** The states of the machine. */
     enum Phase { A, B }
 
-    /** Goes to and fro, driven by messages and state timeouts. */
+    /** Alternates between two states, driven by messages and state timeouts. */
     static final class Machine extends AbstractFSM<Phase, Integer> {
         Machine() {
             startWith(Phase.A, 0);
@@ -30,7 +29,6 @@ final class TortureParts {
         }
     }
 
-    /** Says everything back. */
     static final class Echo extends AbstractActor {
         @Override
         public Receive createReceive() {

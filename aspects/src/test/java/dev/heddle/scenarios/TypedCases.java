@@ -16,14 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import scala.util.Success;
 
-/** Typed actors, each node one of them. */
+/** Scenarios whose nodes are typed actors. */
 public final class TypedCases extends Cases {
     private static final Duration TICK = Duration.ofMillis(10);
 
-    /** A question with the address for its answer. */
+    /** A request with a reply address. */
     record Question(int number, ActorRef<Integer> replyTo) {}
 
-    /** Where orders can be sent, as they are or as the results of something. */
+    /** The addresses for plain orders and for orders wrapped in {@code Success}. */
     record Offer(ActorRef<Faulty.Order> orders, ActorRef<Success<Faulty.Order>> results) {
         @Override
         public String toString() {
@@ -108,7 +108,7 @@ public final class TypedCases extends Cases {
         }).build();
     }
 
-    /** An order goes to an adapter of another node's, which passes on what it got. */
+    /** Sends an order to another node's message adapter, which forwards it. */
     @SuppressWarnings("unchecked")
     private static Behavior<Object> offering(ActorContext<Object> context, NodeContext node) {
         ActorRef<Faulty.Order> orders = context.messageAdapter(Faulty.Order.class, order -> "adapted " + order);

@@ -9,12 +9,11 @@ import dev.heddle.api.NodeContext;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.random.Rng;
 
-/** A typed till that adds up what customers pay, and tells a typed book; only the till is for customers. */
+/** A typed till that sums payments and reports to a typed book. Clients address only the till. */
 public final class TypedTill {
-    /** What a customer pays, and who it is. */
     record Pay(int amount, ActorRef<String> customer) {}
 
-    /** What the book is told. */
+    /** The running total, sent to the book. */
     record Entry(int total) {}
 
     static Scenario till() {

@@ -5,7 +5,7 @@ import akka.actor.Terminated;
 import akka.pattern.Patterns;
 import java.time.Duration;
 
-/** Death watch within a node and across nodes, and ends of actors. */
+/** Scenarios for actor termination and for death watch within and across nodes. */
 public final class Watching extends Cases {
     public Watching() {
         add("peer", node -> (me, m) -> {

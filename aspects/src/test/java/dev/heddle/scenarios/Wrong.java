@@ -9,7 +9,7 @@ import dev.heddle.api.Setup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Scenarios that use the API in a wrong way, by the option {@code case}. */
+/** Scenarios that misuse the API, selected by the option {@code case}. */
 final class Wrong {
     private static final class Counter extends AbstractActor {
         private int count;
@@ -20,7 +20,7 @@ final class Wrong {
         }
     }
 
-    /** Cannot be read back, because its field is no value. */
+    /** Cannot be parsed from text, because its field is a function. */
     private record Callback(Runnable run) {}
 
     Scenario wrong(Setup setup) {

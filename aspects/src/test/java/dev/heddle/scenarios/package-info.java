@@ -1,5 +1,5 @@
 /**
- * Scenarios that the tests of the adapter run: a case of each touches one join point. Loaded by name
- * as a target, since they must be woven.
+ * Scenarios for the adapter tests. Each case exercises one join point. They are loaded by name, as targets, because
+ * they must be woven.
  */
 package dev.heddle.scenarios;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
-/** What would make runs differ is not called; each message names what to use instead. */
+/** Bans calls that introduce nondeterminism. Each failure message names the replacement. */
 class BannedCallsTest {
     private static final Set<String> ENDS = Set.of("exit", "halt");
 
@@ -60,7 +60,7 @@ class BannedCallsTest {
                 .check(CLASSES);
     }
 
-    /** Nothing but System.exit gives a process an exit code; a program of its own may do so in its main method. */
+    /** Main methods may call {@code System.exit}, because they need it to set an exit code. */
     @Test
     void onlyTheCommandLineAndMainMethodsEndTheProcess() {
         List<String> others = CLASSES.stream()

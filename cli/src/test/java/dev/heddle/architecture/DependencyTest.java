@@ -15,13 +15,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Dependencies point one way, and only the adapter knows what is inside Akka. The other ways in (junit/, maven-plugin/)
- * are not needed for the command line and have tests of their own for this.
+ * Dependencies point one way, and only the adapter uses Akka internals. The command line does not depend on junit/ and
+ * maven-plugin/, which have their own dependency tests.
  */
 class DependencyTest {
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(House.classes());
 
-    /** Akka's logging is for everybody; the rest of that package is not. */
+    /** Any module may use Akka's logging, but not the rest of its package. */
     private static final DescribedPredicate<JavaClass> AKKA_INTERNALS = resideInAnyPackage(
                     "akka.dispatch..", "akka.actor.dungeon..", "akka.event..", "akka.util..")
             .and(DescribedPredicate.not(named("LoggingAdapter", "Logging", "Timeout")))
@@ -93,7 +93,7 @@ class DependencyTest {
                 .check(CLASSES);
     }
 
-    /** It runs in the JVM of a user's tests, where SLF4J prints a warning if it has no provider. */
+    /** The runner shares a JVM with the user's tests, in which SLF4J prints a warning if it has no provider. */
     @Test
     void theRunnerKnowsNeitherTargetsNorLoggers() {
         noClasses().that().resideInAPackage("dev.heddle.runner..")
@@ -103,14 +103,14 @@ class DependencyTest {
     }
 
     @Test
-    void nobodyDependsOnTheCommandLine() {
+    void noModuleDependsOnTheCommandLine() {
         noClasses().that().resideOutsideOfPackage("dev.heddle.cli..")
                 .should().dependOnClassesThat(resideInAPackage("dev.heddle.cli.."))
                 .check(CLASSES);
     }
 
     @Test
-    void onlyTheAdapterKnowsWhatIsInsideAkka() {
+    void onlyTheAdapterUsesAkkaInternals() {
         noClasses().that()
                 .resideOutsideOfPackages("dev.heddle.akka..", "dev.heddle.aspects..")
                 .should().dependOnClassesThat(AKKA_INTERNALS)

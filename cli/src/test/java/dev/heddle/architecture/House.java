@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The source tree that these tests look at. */
+/** The source tree that the architecture tests inspect. */
 final class House {
     private static final List<String> SOURCES = List.of(".java", ".aj");
     private static final Pattern MODULE = Pattern.compile(" *<module>(.*)</module>");
 
     private House() {}
 
-    /** The folder of the root pom. */
+    /** Returns the folder of the root pom. */
     static Path root() {
         Path folder = Path.of("").toAbsolutePath();
         while (!Files.isRegularFile(folder.resolve("heddle"))) {
@@ -26,7 +26,7 @@ final class House {
         return folder;
     }
 
-    /** The folders of the modules that are built before the command line, in the order of the root pom. */
+    /** Returns the folders of the modules built before the command line, in the order of the root pom. */
     static List<String> modules() {
         return lines(root().resolve("pom.xml")).stream()
                 .map(MODULE::matcher)
@@ -36,16 +36,16 @@ final class House {
                 .toList();
     }
 
-    /** Where their classes are, as they were compiled, and those of the command line itself. */
+    /** Returns the folders with the unwoven classes of all modules, including the command line. */
     static Path[] classes() {
-        // The woven copies beside the command line know the aspects.
+        // Skip the woven copies in the cli module, which depend on the aspects.
         return Stream.concat(
                         modules().stream().map(module -> root().resolve(module + "/target/classes")),
                         Stream.of(root().resolve("cli/target/classes/dev/heddle/cli")))
                 .toArray(Path[]::new);
     }
 
-    /** Every source file of every module. */
+    /** Returns the source files of all modules. */
     static List<Path> sources() {
         try (Stream<Path> files = Files.walk(root())) {
             return files.filter(Files::isRegularFile)

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** There is one place that says how many of something there are, so that one step is never "1 steps". */
+/** All counts are formatted by {@code Quantity}, so that no output says "1 steps". */
 class QuantityTest {
-    /** Those that know the engine's class for it. */
+    /** The modules that can use {@code Quantity}. */
     private static final List<String> MODULES =
             List.of("harness", "invariants", "minimizer", "report", "debugger", "aspects", "cli", "junit");
     private static final String MANY = "(deliveries|externals|nodes|replays|executions|events|searches|steps"
             + "|violations|transitions|states|records|characters|schedules|finds)\\b(?!/)";
-    /** A number and then a word for many, put together or as a format. */
+    /** Matches a number followed by a plural noun, in a concatenation or a format string. */
     private static final Pattern BY_HAND =
             Pattern.compile("(\\w|\\)) \\+ \"(,? (more )?)" + MANY + "|%,?d (more )?" + MANY);
 
@@ -29,7 +29,7 @@ class QuantityTest {
     }
 
     @Test
-    void numbersOfThingsAreSaidByQuantity() {
+    void countsAreFormattedByQuantity() {
         List<String> found = House.sources().stream()
                 .filter(file -> MODULES.stream().anyMatch(
                         module -> House.root().relativize(file).startsWith(Path.of(module, "src", "main"))))
@@ -39,7 +39,7 @@ class QuantityTest {
     }
 
     @Test
-    void whatIsSaidByHandIsSeen() {
+    void patternDetectsHandwrittenPlurals() {
         for (String line : List.of("done + \" executions, \"", "size() + \" more events\"", "\"%,d replays\"")) {
             assertTrue(BY_HAND.matcher(line).find(), line);
         }

@@ -40,7 +40,7 @@ class SizeTest {
     }
 
     @Test
-    void noTwoFilesHaveTypesOfOneName() {
+    void typeNamesAreUnique() {
         Map<String, List<String>> folders = House.sources().stream()
                 .map(House.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.endsWith("package-info.java"))

@@ -6,7 +6,7 @@ import dev.heddle.api.Scenario;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Two nodes; at each command one misbehaves in some way and tells the other what came of it. */
+/** Two nodes. On each command, one misbehaves and sends the result to the other. */
 abstract class Canary {
     private final Supplier<Object> misbehaviour;
 

@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.random.Rng;
 import java.util.Set;
 
-/** Two nodes that answer; the option {@code in} names the parts of the scenario that throw, by comma. */
+/** Two nodes that respond to commands. The option {@code in} is a comma-separated list of the hooks that throw. */
 final class Hooked {
     private String in = "";
 
@@ -67,7 +67,7 @@ final class Hooked {
         }
     }
 
-    /** Looks at the state and finds nothing wrong with it. */
+    /** Reads the state and never reports a violation. */
     private final class Looks implements Invariant {
         @Override
         public String id() {

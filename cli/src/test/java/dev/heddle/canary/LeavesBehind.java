@@ -11,8 +11,8 @@ import java.util.TimeZone;
 import java.util.concurrent.Exchanger;
 
 /**
- * Changes everything in the process that an application can change, by reflection where a call would be refused.
- * It is violated in every execution.
+ * Changes all process-wide state that it can, using reflection for calls that would be rejected. Every execution ends
+ * in a violation.
  */
 final class LeavesBehind {
     Scenario everything() {

@@ -1,4 +1,4 @@
 package dev.heddle.canary;
 
-/** Is no scenario. */
+/** A class that defines no scenario. */
 public final class NoScenario {}

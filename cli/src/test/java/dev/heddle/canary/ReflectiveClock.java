@@ -1,7 +1,7 @@
 package dev.heddle.canary;
 
 
-/** Reads the clock in a way that no woven class shows, and sends what it read. */
+/** Reads the clock by reflection, which bypasses the advice, and sends the value. */
 public final class ReflectiveClock extends Canary {
     public ReflectiveClock() {
         super(ReflectiveClock::now);

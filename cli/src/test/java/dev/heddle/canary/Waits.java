@@ -2,7 +2,7 @@ package dev.heddle.canary;
 
 import java.util.concurrent.CountDownLatch;
 
-/** Waits in a handler for what nobody does. */
+/** Blocks forever in a handler. */
 public final class Waits extends Canary {
     public Waits() {
         super(Waits::await);

@@ -3,7 +3,7 @@ package dev.heddle.canary;
 import akka.Version;
 import scala.util.Properties;
 
-/** Says in each message which Akka and which Scala it runs on; misbehaves in no way. */
+/** A well-behaved scenario that includes its Akka and Scala versions in each message. */
 public final class WhichAkka extends Canary {
     public WhichAkka() {
         super(() -> "Akka " + Version.current() + " on Scala " + Properties.versionNumberString());

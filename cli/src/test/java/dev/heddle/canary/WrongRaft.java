@@ -18,7 +18,7 @@ import dev.heddle.raft.Votes;
 import java.util.List;
 import java.util.Map;
 
-/** The bundled Raft with wrong decisions, for invariants that no seeded bug violates soon. */
+/** The bundled Raft with extra bugs, for invariants that no seeded bug violates quickly. */
 public final class WrongRaft {
     private static final Map<String, Rules> RULES = Map.of(
             "leader-drops-its-end", new Rules(List.of()) {

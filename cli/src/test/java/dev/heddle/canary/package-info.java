@@ -1,2 +1,2 @@
-/** Targets that no harness can make repeatable: each must be found out, or the audit is worth nothing. */
+/** Deliberately nondeterministic targets that Heddle must detect. */
 package dev.heddle.canary;

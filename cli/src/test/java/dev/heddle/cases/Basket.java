@@ -9,7 +9,7 @@ import dev.heddle.api.Setup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A basket that sends its items to the till: a copy, or the very list that it goes on filling. */
+/** A basket that sends its items to the till, either as a copy or as the list that it keeps modifying. */
 final class Basket {
     static final String SHARED = "shared-list";
 

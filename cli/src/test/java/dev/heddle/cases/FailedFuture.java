@@ -6,7 +6,7 @@ import akka.pattern.Patterns;
 import dev.heddle.api.Scenario;
 import java.util.concurrent.CompletableFuture;
 
-/** Throws the exception that a future ended with, which has no frame in the application: the JDK parsed the number. */
+/** Rethrows the exception of a failed future. The JDK threw it while parsing, so it has no application frame. */
 final class FailedFuture {
     private static final class Orders extends AbstractActor {
         @Override

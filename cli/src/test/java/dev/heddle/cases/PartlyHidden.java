@@ -9,7 +9,7 @@ import dev.heddle.invariants.GeneralInvariants;
 import java.time.Duration;
 import java.util.List;
 
-/** Two nodes of which only one shows a state, and a property that is broken at the end of every execution. */
+/** Two nodes, only one of which exposes its state, and a property that fails at the end of every execution. */
 final class PartlyHidden {
     private static final class Idle extends AbstractActor {
         @Override

@@ -51,7 +51,7 @@ class VerdictsTest {
         breaks(PartlyHidden.class, "always-broken", 1);
     }
 
-    /** The find is replayed from other code than the one that found it, whose frames must not matter. */
+    /** Fuzzing and replay have different call stacks, which must not affect the violation. */
     @Test
     void anExceptionWithoutAFrameInTheApplicationReplays() {
         breaks(FailedFuture.class, "no-uncaught-exception", 20);
@@ -64,7 +64,7 @@ class VerdictsTest {
 
     /** The receiver changes each message that it gets, and the schedule still shows what was sent. */
     @Test
-    void aMessageIsKnownByItsFieldsAsTheyWereSent() {
+    void messageIsIdentifiedByItsFieldsAtSendTime() {
         Schedule found = Bundled.of(Basket.class.getName(), Basket.SHARED).in(Timing.ASYNCHRONOUS)
                 .find("no-changed-message", 1, 20);
         List<String> lines = found.events().stream().map(Event::line).toList();

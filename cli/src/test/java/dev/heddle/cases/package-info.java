@@ -1,2 +1,2 @@
-/** Small applications whose bugs were once reported wrongly or not at all, and a test of the right verdict. */
+/** Small applications whose bugs Heddle once missed or misreported, and their regression tests. */
 package dev.heddle.cases;

@@ -24,7 +24,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void whatIsDeterministicPasses() {
+    void deterministicTargetPasses() {
         Ran ran = audit("toy", "--executions", "10", "--json");
         Map<?, ?> json = ran.json();
         assertEquals(ExitCode.OK, ran.exit(), ran.toString());
@@ -71,7 +71,7 @@ class AuditCommandTest {
     }
 
     @Test
-    void aTargetThatBreaksTheRulesIsRejected() {
+    void uncontrolledBehaviorIsRejected() {
         assertEquals(ExitCode.REJECTED, audit("toy", "--bug", ToyTargets.BLOCKING).exit());
         Ran recorded = audit("toy", "--bug", ToyTargets.BLOCKING, "--record", folder.resolve("r").toString(), "--json");
         assertEquals(ExitCode.REJECTED, recorded.exit(), recorded.toString());

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page about a campaign and those about its finds are of one mind, and lead to each other. */
+/** The campaign page and the pages of its finds are consistent and link to each other. */
 class CampaignFileTest {
-    /** The folder of a campaign that several tests look at. */
+    /** The output folder of a campaign shared by several tests. */
     private static Path campaign;
 
     @TempDir
@@ -60,7 +60,7 @@ class CampaignFileTest {
     }
 
     @Test
-    void theSummarySaysWhatElseWasMetOnTheWay() throws IOException {
+    void summaryListsOtherViolations() throws IOException {
         Map<?, ?> summary = (Map<?, ?>) Ran.json(Files.readString(campaign.resolve("summary.json")));
         List<String> met = new ArrayList<>();
         for (Object find : (List<?>) summary.get("violations")) {
@@ -79,7 +79,7 @@ class CampaignFileTest {
     }
 
     @Test
-    void aCardSaysWhatItsPageSaysAndTheyLeadToEachOther() throws IOException {
+    void cardAndPageAgreeAndLinkToEachOther() throws IOException {
         String html = Files.readString(campaign.resolve("campaign.html"));
         for (String name : List.of("report.html", "found-2.html")) {
             Map<?, ?> page = data(campaign.resolve(name));
@@ -93,13 +93,13 @@ class CampaignFileTest {
     }
 
     @Test
-    void aPageOfNoCampaignLeadsToNone() throws IOException {
+    void standalonePageHasNoCampaignLink() throws IOException {
         Path run = run(out, "toy-greedy-45-1", "--bug", ToyTargets.GREEDY);
         assertNull(data(run.resolve("report.html")).get("campaign"));
     }
 
     @Test
-    void whatEndedTheCampaignIsShownToo() throws IOException {
+    void showsWhyTheCampaignEnded() throws IOException {
         Path run = run(out, "toy-blocking-1", "--bug", ToyTargets.BLOCKING, "--keep-going", "--executions", "50");
         String html = Files.readString(run.resolve("campaign.html"));
         assertTrue(html.contains("<h2>uncontrolled behaviour</h2><p>"), html);

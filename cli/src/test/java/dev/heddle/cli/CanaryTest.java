@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What cannot be repeated is found out and named, never silently accepted. */
+/** Nondeterminism is detected and reported, never silently accepted. */
 class CanaryTest {
     @TempDir
     private Path out;
@@ -52,7 +52,7 @@ class CanaryTest {
     }
 
     @Test
-    void aNameWithSlashesIsAnsweredWithTheOneWithDots() {
+    void suggestsADottedNameForANameWithSlashes() {
         String wrong = "com/example/Shop.class";
         Ran ran = Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", wrong,
                 "--classpath", "target/test-classes", "--out", out.toString());
@@ -90,7 +90,7 @@ class CanaryTest {
         "afterStep   | true  | the invariant looks threw",
         "stack,messageText | true | messageText threw"
     })
-    void whatThrowsInAScenariosOwnCodeIsNamed(String place, boolean running, String message) {
+    void errorNamesTheScenarioHookThatThrew(String place, boolean running, String message) {
         String[] more =
                 {"--target-option", "in=" + place, "--executions", "50", "--seed", "1", "--out", out.toString()};
         Ran ran = heddle("fuzz", "Hooked", more);
@@ -116,7 +116,7 @@ class CanaryTest {
     }
 
     @Test
-    void memoryThatRunsOutInAHandlerEndsTheRun() {
+    void outOfMemoryInAHandlerEndsTheRun() {
         Ran ran = heddle("fuzz", "Hooked", "--target-option", "in=memory", "--executions", "50", "--seed", "1", "--out",
                 out.toString());
         assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());

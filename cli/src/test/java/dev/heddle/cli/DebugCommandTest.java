@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The debugger as scripts use it: commands from standard input. */
+/** Tests the debugger with commands from standard input. */
 class DebugCommandTest {
     private static final Path SESSIONS = Path.of("src/test/resources/debug");
 
@@ -28,7 +28,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void aSessionOnTheRaftIsWhatItWas() throws IOException {
+    void raftSessionMatchesTheRecordedOutput() throws IOException {
         Path schedule = SESSIONS.resolve("raft-45.schedule");
         Ran ran = heddle(Files.readString(SESSIONS.resolve("raft-45.commands")), "debug", schedule.toString());
         assertEquals("", ran.err());
@@ -37,7 +37,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void whatIsSavedReplays() throws IOException {
+    void savedScheduleReplays() throws IOException {
         Path saved = folder.resolve("saved.schedule");
         String script = "goto 13\ndrop n2 VoteReply\nback 1\nduplicate n2 -> n1 VoteReply\nskip\nrun\nsave " + saved;
         Ran ran = heddle(script, "debug", SESSIONS.resolve("raft-45.schedule").toString(), "--quiet");
@@ -47,7 +47,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void oneBeginsWithNothing() {
+    void sessionCanStartWithoutASchedule() {
         Ran ran = toy("boot\npending\n1\nstate n1\nquit\nnever read", "debug", "toy", "--nodes", "2", "--seed", "5");
         assertEquals(ExitCode.OK, ran.exit(), ran.toString());
         assertEquals("""
@@ -71,7 +71,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void atBeginsAtAStep() {
+    void atOptionSelectsTheInitialStep() {
         Path schedule = SESSIONS.resolve("raft-45.schedule");
         assertTrue(heddle("", "debug", schedule.toString(), "--at", "14").out().contains("after step 14 of 16"));
         Ran refused = heddle("", "debug", schedule.toString(), "--at", "99");
@@ -92,7 +92,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void aTargetThatIsNotTheSameTwiceIsADivergence() {
+    void nondeterministicTargetDiverges() {
         Ran ran = heddle("boot\ncommand a go\ndeliver c1\ndeliver a\n", "debug", "dev.heddle.canary.ReflectiveClock",
                 "--timing", "asynchronous",
                 "--classpath", "target/test-classes");
@@ -101,7 +101,7 @@ class DebugCommandTest {
     }
 
     @Test
-    void aTargetThatBreaksTheRulesIsSaid() {
+    void uncontrolledBehaviorIsReported() {
         Ran ran = toy("boot\n1\n", "debug", "toy", "--bug", ToyTargets.BLOCKING);
         assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
         assertTrue(ran.out().contains("rejected: a handler of n2 waited for a lock\n  fix: do not wait"), ran.out());
@@ -116,14 +116,14 @@ class DebugCommandTest {
     }
 
     @Test
-    void itHasNoJson() {
+    void jsonOutputIsNotSupported() {
         Ran ran = toy("", "debug", "toy", "--json");
         assertEquals(ExitCode.USAGE, ran.exit());
         assertEquals("error", ran.json().get("outcome"));
     }
 
     @Test
-    void aScheduleThatIsNotThereIsRefused() {
+    void missingScheduleIsRejected() {
         Ran ran = toy("", "debug", "nosuch.schedule");
         assertEquals("heddle: there is no file 'nosuch.schedule'\n", ran.err());
     }

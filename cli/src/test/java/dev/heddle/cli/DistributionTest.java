@@ -14,10 +14,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line with what it is shipped with: woven Akka, the Raft and ping-pong. */
+/** Tests the command line with the bundled woven Akka, Raft and ping-pong. */
 class DistributionTest {
     private static final String PING_PONG = "dev.heddle.examples.pingpong.PingPongScenario";
-    /** Not woven; as a user's classes are. */
+    /** Unwoven, like a user's classes. */
     private static final Path CLASSES = Path.of("../examples/pingpong/target/classes");
 
     @TempDir
@@ -56,7 +56,7 @@ class DistributionTest {
     }
 
     @Test
-    void oneNodeReplacesARuleOnlyOnce() {
+    void repeatedBugIsAcceptedAndUnknownNamesAreRejected() {
         Ran ran = heddle("fuzz", "raft", "--bug", "raft-45", "--bug", "raft-45", "--executions", "1", "--out",
                 out.toString());
         assertTrue(ran.out().contains("raft with raft-45"), ran.toString());
@@ -65,7 +65,7 @@ class DistributionTest {
     }
 
     @Test
-    void aScenarioOfOnesOwnIsLoadedFromItsClassPathAndItsFindMadeShort() {
+    void userScenarioIsLoadedAndItsFindMinimized() {
         Ran found = heddle("fuzz", PING_PONG, "--classpath", CLASSES.toString(), "--bug", "pong-eager", "--seed", "7",
                 "--out", out.toString());
         Path schedule = out.resolve(PING_PONG + "-pong-eager-7/minimized.schedule");
@@ -90,7 +90,7 @@ class DistributionTest {
     }
 
     @Test
-    void anAkkaOfOnesOwnWithoutWhatItNeedsIsRefusedWithTheCure() {
+    void userAkkaWithMissingDependenciesIsRejectedWithAFix() {
         String classPath = CLASSES + ":../aspects/target/oldest-akka/akka-actor_2.12-2.6.0.jar";
         Ran ran = heddle("fuzz", PING_PONG, "--classpath", classPath, "--out", out.toString());
         assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());

@@ -64,7 +64,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void theSameScheduleIsKeptOnceAndAnotherBesideIt() throws IOException {
+    void identicalSchedulesAreSavedOnceAndOthersSeparately() throws IOException {
         export(schedule);
         export(schedule);
         assertEquals(List.of("Till-no-loss.schedule"), kept());
@@ -74,7 +74,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void aNameOfItsOwnIsKeptAndTheClassIsWrittenWhereItIsWanted() throws IOException {
+    void honorsCustomNameAndOutputPath() throws IOException {
         Path sources = folder.resolve("sources");
         Path own = schedule("twice.schedule", "com.example.Till", "udp");
         Ran ran = export(own, "--out", sources.toString());
@@ -104,7 +104,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void whatCannotBeExportedIsRefused() throws IOException {
+    void invalidExportsAreRejected() throws IOException {
         assertEquals(ExitCode.USAGE, Ran.toy("export", schedule.toString()).exit());
         Ran misplaced = Ran.toy("export", schedule.toString(), "--mermaid", "--out", "x.md");
         assertEquals(ExitCode.USAGE, misplaced.exit());

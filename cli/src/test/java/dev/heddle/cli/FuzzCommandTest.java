@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code heddle fuzz} on a toy: what it finds, says, saves and exits with. */
+/** Tests the finds, output, files and exit codes of {@code heddle fuzz} on the toy target. */
 class FuzzCommandTest {
     @TempDir
     private Path out;
@@ -54,7 +54,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void whatABugTakesIsSetAndRecordedUnlessTheUserSetsIt() throws IOException {
+    void bugOptionsAreAppliedAndRecordedUnlessOverridden() throws IOException {
         fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize");
         assertTrue(found("toy-greedy-45-7").contains("\ntarget-options: polite=very\n"), found("toy-greedy-45-7"));
         fuzz("--bug", ToyTargets.GREEDY, "--seed", "8", "--no-minimize", "--target-option", "polite=barely");
@@ -64,7 +64,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void coverageIsCountedWhereItIsAskedFor() {
+    void coverageIsCountedOnRequest() {
         Ran ran = fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage");
         assertTrue(ran.out().contains("\ncoverage: "), ran.out());
         Map<?, ?> json =
@@ -129,7 +129,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void withoutMinimizingTheFindIsWhatIsReplayed() {
+    void originalFindIsReplayedIfMinimizationIsOff() {
         Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize");
         assertTrue(ran.out().endsWith("found.schedule\n"), ran.out());
         assertFalse(Files.exists(out.resolve("toy-greedy-45-7/minimized.schedule")));
@@ -149,7 +149,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void whatFoundNothingLeavesNothing() {
+    void campaignWithoutFindsLeavesNoFiles() {
         Path none = out.resolve("not/there/yet");
         assertEquals(ExitCode.OK, Ran.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
         assertFalse(Files.exists(out.resolve("not")));
@@ -160,7 +160,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aTimeBudgetEndsIt() {
+    void timeBudgetEndsTheCampaign() {
         Ran ran = fuzz("--time", "200ms", "--quiet");
         assertEquals(ExitCode.OK, ran.exit());
         assertTrue(ran.out().matches("seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?not checked: .*\n"),
@@ -188,7 +188,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void keepGoingMakesEachDistinctViolationSmall() throws IOException {
+    void keepGoingMinimizesEachDistinctViolation() throws IOException {
         String[] options = {"--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--keep-going", "--executions",
             "200", "--seed", "1"};
         Ran ran = fuzz(options);
@@ -253,21 +253,21 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aFindIsToldBeforeItIsMinimized() {
+    void findIsReportedBeforeItIsMinimized() {
         String said = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--minimize-time", "30s").out();
         int found = said.indexOf("  replay it with ");
         assertTrue(said.indexOf("fair-share violated by ") < found && found < said.indexOf("\nminimized to "), said);
     }
 
     @Test
-    void anIdentityHashInAViolationIsNoDifference() {
+    void identityHashesInViolationsAreIgnored() {
         Map<?, ?> json = fuzz("--bug", ToyTargets.NAMELESS, "--seed", "7", "--json").json();
         assertEquals(true, ((Map<?, ?>) json.get("found")).get("verified"), json::toString);
         assertEquals(true, ((Map<?, ?>) json.get("minimized")).get("verified"), json::toString);
     }
 
     @Test
-    void checksThatHadNothingToWorkOnAreNamed() {
+    void vacuousChecksAreReported() {
         Ran ran = fuzz("--executions", "20", "--commands", "0");
         assertTrue(ran.out().contains("\nnot checked: clients issued no commands"), ran.out());
         Map<?, ?> json = fuzz("--executions", "20", "--json").json();
@@ -294,7 +294,7 @@ class FuzzCommandTest {
         assertFalse(forPeople.out().contains("found.schedule"), forPeople.out());
     }
 
-    /** What a fresh JVM runs instead of a replay. */
+    /** A stub main class that the fresh JVM runs instead of a replay. */
     static final class Rejecting {
         private Rejecting() {}
 
@@ -310,7 +310,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aFreshJvmThatFailsSaysNothingAboutTheTarget() {
+    void freshJvmFailureIsNotBlamedOnTheTarget() {
         Ran ran = verifiedBy("no.such.Main");
         assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
         assertTrue(ran.err().contains("could not be verified in a fresh JVM: it ended with exit code 1: "), ran.err());
@@ -319,7 +319,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aTargetThatBreaksTheRulesInAFreshJvmIsRejected() {
+    void uncontrolledBehaviorInAFreshJvmIsRejected() {
         Ran ran = verifiedBy(Rejecting.class.getName());
         assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
         assertEquals("rejected", ran.json().get("outcome"));
@@ -329,7 +329,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void whatWasFoundBeforeMemoryRanOutIsKeptAndTheSeedIsToldToo() throws IOException {
+    void outOfMemoryKeepsEarlierFindsAndReportsTheSeed() throws IOException {
         Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.EXHAUSTING, "--keep-going", "--jobs", "1",
                 "--json");
         Map<?, ?> json = ran.json();
@@ -344,7 +344,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aTargetThatBreaksTheRulesIsRejectedWithItsStack() {
+    void uncontrolledBehaviorIsRejectedWithAStackTrace() {
         Ran ran = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3");
         assertEquals(ExitCode.REJECTED, ran.exit());
         assertTrue(ran.out().contains("waited for a lock"), ran.out());
@@ -391,7 +391,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aFindThatCannotBeMinimizedEndsNothing() throws IOException {
+    void minimizationFailureDoesNotEndTheCampaign() throws IOException {
         Ran ran = fuzz("--bug", ToyTargets.STUBBORN, "--seed", "7", "--keep-going", "--executions", "20");
         Path run = out.resolve("toy-stubborn-7");
         assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
@@ -404,7 +404,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void whatCannotBeToldInWordsIsMinimizedAllTheSame() throws IOException {
+    void findIsMinimizedEvenIfItCannotBeExplained() throws IOException {
         Ran ran = fuzz("--bug", ToyTargets.ODD_ONE_OUT, "--seed", "7");
         Path run = out.resolve("toy-odd-one-out-7");
         assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());

@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Executions leave nothing behind: no thread, no class, no heap, no actor system. */
+/** Executions do not leak threads, classes, memory or actor systems. */
 class GrowthTest {
     private static final long SLACK_BYTES = 6 << 20;
     private static final int SLACK_CLASSES = 60;
 
-    /** What a JVM holds once garbage is gone. */
+    /** The JVM's resource usage after garbage collection. */
     private record Holdings(long heapBytes, int threads, int classes) {
         static Holdings now() {
             for (int i = 0; i < 3; i++) {
@@ -41,7 +41,7 @@ class GrowthTest {
 
     @ParameterizedTest
     @CsvSource({"false, 10000", "true, 1000"})
-    void nothingGrows(boolean freshSystems, int executions) {
+    void executionsDoNotLeakResources(boolean freshSystems, int executions) {
         Target target = new AkkaTarget(
                 new RaftScenario().raft(new Setup(4, NetworkKind.UDP, List.of(), new TreeMap<>())));
         RunOptions options = RunOptions.on(NetworkKind.UDP).withMaxDeliveries(60).withFreshSystems(freshSystems);
@@ -50,7 +50,7 @@ class GrowthTest {
             Holdings before = Holdings.now();
             run(coordinator, target, executions / 5, executions);
             Holdings after = Holdings.now();
-            // Fewer where a thread of the JDK's, that an earlier test left, has ended meanwhile.
+            // The count may drop if a JDK thread from an earlier test has ended.
             assertTrue(after.threads() <= before.threads(), before + " then " + after);
             assertTrue(after.classes() - before.classes() < SLACK_CLASSES, before + " then " + after);
             assertTrue(after.heapBytes() - before.heapBytes() < SLACK_BYTES, before + " then " + after);

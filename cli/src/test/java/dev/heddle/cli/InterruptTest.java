@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is told to end saves what it has and says so. */
+/** An interrupted process saves its results and reports the interrupt. */
 class InterruptTest {
     @TempDir
     private Path out;
@@ -32,7 +32,7 @@ class InterruptTest {
     }
 
     @Test
-    void aCampaignSaysWhatItHas() throws IOException, InterruptedException {
+    void interruptedCampaignReportsItsResults() throws IOException, InterruptedException {
         Path stdout = out.resolve("stdout");
         Process process = start(stdout, "fuzz", "toy", "--bug", ToyTargets.SLOW, "--seed", "9", "--json", "--out",
                 out.toString());
@@ -46,7 +46,7 @@ class InterruptTest {
     }
 
     @Test
-    void whatCannotSaveAnythingStillSaysSo() throws IOException, InterruptedException {
+    void interruptIsReportedEvenIfNothingCanBeSaved() throws IOException, InterruptedException {
         Path stdout = out.resolve("stdout");
         Process process = start(stdout, "audit", "toy", "--bug", ToyTargets.SLOW, "--executions", "100000", "--json");
         waitForTheFirstDelivery(process);

@@ -32,7 +32,7 @@ class LeftBehindTest {
     }
 
     @Test
-    void anExitThatNoAdviceSeesIsRejectedWithItsPlace() throws IOException {
+    void unadvisedExitIsRejectedWithItsLocation() throws IOException {
         FreshJvm.Result ran = fuzz("ExitsUnseen");
         assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
         assertEquals("rejected", ((Map<?, ?>) Ran.json(ran.out())).get("outcome"));

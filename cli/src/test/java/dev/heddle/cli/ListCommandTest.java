@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ListCommandTest {
     @Test
-    void showsWhatThereIsToChooseFrom() {
+    void listsTheAvailableChoices() {
         Ran ran = Ran.toy("list");
         assertEquals(ExitCode.OK, ran.exit());
         for (String line : List.of(
@@ -69,7 +69,7 @@ class ListCommandTest {
     }
 
     @Test
-    void showsItAsJson() {
+    void listsAsJson() {
         Map<?, ?> json = Ran.toy("list", "toy", "--json").json();
         Map<?, ?> toy = (Map<?, ?>) ((List<?>) json.get("targets")).get(0);
         assertEquals("toy", toy.get("name"));

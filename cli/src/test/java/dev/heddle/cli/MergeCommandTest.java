@@ -68,7 +68,7 @@ class MergeCommandTest {
     }
 
     @Test
-    void anythingElseIsRefused() throws IOException {
+    void invalidInputIsRejected() throws IOException {
         Path shares = Files.createDirectories(folder.resolve("shares"));
         assertRefused("there is no result of 'fuzz --share' in " + shares);
         Files.writeString(shares.resolve("part-1-of-2.txt"), "part\tx");

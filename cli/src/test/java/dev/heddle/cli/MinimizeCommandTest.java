@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code heddle minimize} on a toy: what it makes of a schedule, says, saves and exits with. */
+/** Tests the results, output, files and exit codes of {@code heddle minimize} on the toy target. */
 class MinimizeCommandTest {
     private static final String HEAD = """
             heddle-schedule 1
@@ -61,7 +61,7 @@ class MinimizeCommandTest {
     }
 
     @Test
-    void whatTheViolationDoesNotNeedIsGone() throws IOException {
+    void removesUnnecessaryEvents() throws IOException {
         Ran ran = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
 
         assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
@@ -146,7 +146,7 @@ class MinimizeCommandTest {
     }
 
     @Test
-    void withoutTimeTheScheduleStaysAsLongAsItIs() throws IOException {
+    void scheduleIsNotShortenedWithoutATimeBudget() throws IOException {
         Map<?, ?> json = minimize(saved(HEAD + TWO_GREETINGS), "--time", "1ms", "--json").json();
         Map<?, ?> minimized = (Map<?, ?>) json.get("minimized");
         assertEquals("time", minimized.get("ending"));
@@ -175,7 +175,7 @@ class MinimizeCommandTest {
         assertTrue(ran.err().contains("n3"), ran.err());
     }
 
-    /** What a fresh JVM runs instead of a replay. */
+    /** A stub main class that the fresh JVM runs instead of a replay. */
     static final class Exhausted {
         private Exhausted() {}
 
@@ -186,7 +186,7 @@ class MinimizeCommandTest {
     }
 
     @Test
-    void aResultInWhichAFreshJvmMeetsUncontrolledBehaviorIsKeptAsUnverified() throws IOException {
+    void uncontrolledBehaviorInAFreshJvmLeavesTheResultUnverified() throws IOException {
         Path file = saved(HEAD + TWO_GREETINGS);
         Ran ran = Ran.with(ToyMain.catalog(), new FreshJvm(Exhausted.class.getName()), "minimize", file.toString(),
                 "--out", out.toString());
@@ -198,7 +198,7 @@ class MinimizeCommandTest {
         assertTrue(Files.exists(unverified));
     }
 
-    /** What a fresh JVM runs instead of a replay. */
+    /** A stub main class that the fresh JVM runs instead of a replay. */
     static final class Diverging {
         private Diverging() {}
 
@@ -209,7 +209,7 @@ class MinimizeCommandTest {
     }
 
     @Test
-    void aResultThatAFreshJvmDoesNotMeetIsNotCalledVerified() throws IOException {
+    void resultThatAFreshJvmCannotReproduceIsUnverified() throws IOException {
         Path file = saved(HEAD + TWO_GREETINGS);
         Ran ran = Ran.with(ToyMain.catalog(), new FreshJvm(Diverging.class.getName()), "minimize", file.toString(),
                 "--out", out.toString());

@@ -16,7 +16,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenario in docs/own-actors.md compiles, and its find is the one that is printed there. */
+/** The scenario in docs/own-actors.md compiles and produces the find shown there. */
 class OwnActorsGuideTest {
     private static final Path GUIDE = Path.of("..", "docs", "own-actors.md");
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

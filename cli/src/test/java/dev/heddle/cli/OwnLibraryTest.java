@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A scenario compiled elsewhere runs, in a process of its own, on the Akka or Pekko that is on its class path. */
+/** A separately compiled scenario runs in its own process, on the Akka or Pekko from its class path. */
 class OwnLibraryTest {
     @TempDir
     private Path folder;
@@ -31,12 +31,12 @@ class OwnLibraryTest {
     }
 
     @Test
-    void theBundledAkkaWhereTheUserBringsNone() throws IOException {
+    void usesTheBundledAkkaByDefault() throws IOException {
         assertTrue(recorded("dev.heddle.canary.WhichAkka", "target/test-classes")
                 .contains("got Akka 2.6.21 on Scala 2.13."));
     }
 
-    /** A scenario with a bit of everything, typed actors too. */
+    /** Uses a scenario that covers many features, including typed actors. */
     @Test
     void allLibrariesGiveTheSameRecording() throws IOException {
         String scenario = "../aspects/target/test-classes";

@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What one command line, run in this JVM, left behind. */
+/** The exit code and output of a command run in this JVM. */
 record Ran(int exit, String out, String err) {
 
     /** Runs the program with the toy target. */
@@ -28,7 +28,7 @@ record Ran(int exit, String out, String err) {
         return with("", catalog, jvm, arguments);
     }
 
-    /** The same with something on standard input. */
+    /** Runs the program with the given standard input. */
     static Ran with(String input, Catalog catalog, FreshJvm jvm, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -42,7 +42,7 @@ record Ran(int exit, String out, String err) {
         return new Ran(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** The one object on standard output. */
+    /** Parses standard output as a single JSON object. */
     Map<?, ?> json() {
         return (Map<?, ?>) json(out);
     }

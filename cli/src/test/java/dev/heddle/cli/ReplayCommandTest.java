@@ -63,7 +63,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void itOccursEveryTime() {
+    void violationOccursOnEveryReplay() {
         Map<?, ?> json = replay(violating, "--times", "100", "--json").json();
         assertEquals("violation", json.get("outcome"));
         assertEquals(10L, json.get("exit"));
@@ -78,7 +78,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void withoutTheBugItDoesNotOccur() {
+    void violationDoesNotOccurWithoutTheBug() {
         Ran ran = replay(violating, "--bug", "none", "--json");
         assertEquals(ExitCode.NOT_REPRODUCED, ran.exit());
         assertEquals("not-reproduced", ran.json().get("outcome"));
@@ -93,14 +93,14 @@ class ReplayCommandTest {
     }
 
     @Test
-    void whereNoneIsRecordedAnyCounts() throws IOException {
+    void anyViolationCountsIfNoneIsRecorded() throws IOException {
         Path open = file("open.schedule", VIOLATING.replace("violation: fair-share\n", ""));
         assertEquals(ExitCode.VIOLATION, replay(open).exit());
         assertEquals(ExitCode.OK, replay(open, "--bug", "none").exit());
     }
 
     @Test
-    void aDivergenceNamesTheEventWhatWasPendingAndTheSuspects() throws IOException {
+    void divergenceListsTheEventPendingActionsAndSuspects() throws IOException {
         Path diverging = file("diverging.schedule", VIOLATING.replace("n3 -> n1 hello #1", "n3 -> n1 bye #1"));
         Ran ran = replay(diverging);
         assertEquals(ExitCode.DIVERGED, ran.exit());
@@ -116,7 +116,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aDivergenceNamesWhatIsMostLikeTheMisspeltEvent() throws IOException {
+    void divergenceSuggestsTheClosestEvent() throws IOException {
         Path misspelt = file("misspelt.schedule", VIOLATING.replace("n3 -> n1 hello #1", "n3 -> n1 helo #1"));
         Ran ran = replay(misspelt);
         assertTrue(ran.out().contains("  did you mean: deliver n3 -> n1 hello #1\n"), ran.out());
@@ -138,7 +138,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void lenientlyWhatIsAbsentIsSkipped() throws IOException {
+    void lenientReplaySkipsMissingEvents() throws IOException {
         Path longer = file("longer.schedule", VIOLATING.replace("boot n1", "boot n1\ndeliver n3 -> n2 bye #1"));
         Ran ran = replay(longer, "--lenient");
         assertEquals(ExitCode.VIOLATION, ran.exit());
@@ -151,7 +151,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void ofManySkippedEventsSomeAreListedAndAllAreCounted() throws IOException {
+    void skippedEventsArePartlyListedAndFullyCounted() throws IOException {
         Path longer = file("longer.schedule",
                 VIOLATING.replace("boot n1", "boot n1\n" + "deliver n3 -> n2 bye #1\n".repeat(20).stripTrailing()));
         Ran ran = replay(longer, "--lenient");
@@ -186,7 +186,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aTraceGoesIntoWhatIsThereAndIsNoFile() throws IOException {
+    void traceCanBeWrittenToASymlinkOrDevice() throws IOException {
         Path file = file("target.trace", "");
         Path link = Files.createSymbolicLink(folder.resolve("link.trace"), file);
         replay(violating, "--trace", link);
@@ -197,7 +197,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void anErrorOfOneScheduleIsNotTheOthers() throws IOException {
+    void errorInOneScheduleDoesNotAffectOthers() throws IOException {
         Path exhausting = file("exhausting.schedule", VIOLATING.replace("bugs: greedy-45", "bugs: exhausting"));
         Ran ran = replay(exhausting, violating, "--times", "200", "--json");
         List<?> schedules = (List<?>) ran.json().get("schedules");
@@ -209,7 +209,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aRuleBrokenIsRejected() {
+    void uncontrolledBehaviorIsRejected() {
         Ran ran = replay(violating, "--bug", ToyTargets.BLOCKING);
         assertEquals(ExitCode.REJECTED, ran.exit());
         assertTrue(ran.out().contains("waited for a lock"), ran.out());

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code heddle report} and {@code heddle export} on a toy: what they write, say and exit with. */
+/** Tests the files, output and exit codes of {@code heddle report} and {@code heddle export} on the toy target. */
 class ReportCommandTest {
     private static final String HEAD = """
             heddle-schedule 1
@@ -47,7 +47,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void thePageStandsBesideTheSchedule() throws IOException {
+    void pageIsWrittenNextToTheSchedule() throws IOException {
         Path file = greedy();
         Ran ran = Ran.toy("report", file.toString());
         assertEquals(ExitCode.OK, ran.exit(), ran.toString());
@@ -71,7 +71,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void whatIsNotAsRecordedIsShownAndSaid() throws IOException {
+    void unexpectedOutcomeIsShownAndReported() throws IOException {
         Path silent = schedule("silent.schedule",
                 HEAD.replace("bugs: greedy-45\n", "") + "violation: fair-share\n" + GREETINGS);
         Ran ran = Ran.toy("report", silent.toString());
@@ -80,7 +80,7 @@ class ReportCommandTest {
     }
 
     @Test
-    void whatCannotBeFollowedHasNoPage() throws IOException {
+    void divergingScheduleProducesNoPage() throws IOException {
         Path file = schedule("other.schedule",
                 HEAD + GREETINGS.replace("deliver c1 -> n2 greet #2", "deliver c1 -> n1 greet #2"));
         Ran ran = Ran.toy("report", file.toString(), "--json");

@@ -4,7 +4,7 @@ import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.FreshJvm;
 import java.util.Map;
 
-/** The program with the toy target only: what tests start in other processes. */
+/** A main class with only the toy target, for tests that start a separate process. */
 final class ToyMain {
     private ToyMain() {}
 

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A target without Akka that behaves, or misbehaves in every way the command line has to deal with. */
+/** A target without Akka that can misbehave in every way that the command line must handle. */
 final class ToyTargets implements TargetFactory {
     static final String GREEDY = "greedy-45";
     static final String FULL = "full-46";
@@ -149,7 +149,7 @@ final class ToyTargets implements TargetFactory {
         }
     }
 
-    /** Greetings are spread: with the bug, who has two while another has none breaks it. */
+    /** Fails if the bug is on and one node has two greetings while another has none. */
     private record Fair() implements Invariant {
         @Override
         public String id() {
@@ -312,7 +312,7 @@ final class ToyTargets implements TargetFactory {
         }
     }
 
-    /** For the catalogue. */
+    /** Returns the supplier to register in the catalog. */
     static Supplier<TargetFactory> supplier() {
         return ToyTargets::new;
     }

@@ -107,7 +107,7 @@ class UsageTest {
         "audit toy --executions 0             | --executions must be at least 1",
         "list toi                             | unknown target 'toi'; did you mean toy?",
     })
-    void isRefused(String commandLine, String message) {
+    void badInputIsRejected(String commandLine, String message) {
         List<String> arguments = new ArrayList<>(commandLine.isEmpty() ? List.of() : List.of(commandLine.split(" +")));
         Ran plain = Ran.toy(arguments.toArray(String[]::new));
         assertEquals(ExitCode.USAGE, plain.exit(), plain.toString());
@@ -144,7 +144,7 @@ class UsageTest {
     }
 
     @Test
-    void aNegativeSeedIsASeed() {
+    void negativeSeedIsAccepted() {
         assertEquals(ExitCode.OK, Ran.toy("replay", "--help", "--debug").exit());
         assertTrue(Ran.toy("fuzz", "toy", "--seed", "-5", "--executions", "0").err().contains("--executions"));
     }

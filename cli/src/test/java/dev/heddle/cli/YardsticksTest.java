@@ -26,14 +26,14 @@ class YardsticksTest {
         return Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
     }
 
-    /** The lengths are those of the best schedules of that study, made by hand; of raft-62, which has none, our own. */
+    /** The lengths come from the study's best handwritten schedules, or from ours for raft-62, which has none. */
     @ParameterizedTest
     @CsvSource({
         "raft-45, raft-45, 22, 8", "raft-46, raft-46, 23, 6", "raft-56, raft-56, 21, 8", "raft-58a, raft-58a, 51, 11",
         "raft-58b, raft-58b, 28, 8", "raft-42, raft-42, 39, 16", "raft-66, raft-66, 29, 10", "raft-62, raft-62, 10, 4",
         "raft-62-leader-completeness, raft-62, 13, 5"
     })
-    void eachShowsItsBugAndNothingWithoutIt(String name, String bug, int deliveries, int externals) {
+    void eachScheduleFailsOnlyWithItsBug(String name, String bug, int deliveries, int externals) {
         String file = FOLDER.resolve(name + ".schedule").toString();
         Schedule schedule = ScheduleFile.read(file).schedule();
         assertEquals(List.of(bug), schedule.header().bugs());
@@ -47,7 +47,7 @@ class YardsticksTest {
     }
 
     @Test
-    void aSearchInWhichABugCannotShowItselfSaysWhatThatTakes(@TempDir Path out) {
+    void searchThatCannotTriggerABugNamesTheRequiredSettings(@TempDir Path out) {
         Ran ran = heddle(
                 "fuzz", "raft", "--bug", "raft-66", "--executions", "1", "--seed", "1", "--out", out.toString());
         assertEquals(ExitCode.OK, ran.exit(), ran.toString());
@@ -55,7 +55,7 @@ class YardsticksTest {
     }
 
     @Test
-    void thereAreNoOthers() throws IOException {
+    void folderHasTheExpectedNumberOfSchedules() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
             assertEquals(9, files.filter(f -> f.toString().endsWith(".schedule")).count());
         }

@@ -46,59 +46,59 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A bundled example, fuzzed, minimized and replayed with the settings that the command line has by default.
+ * A bundled example that is fuzzed, minimized and replayed with the command line's default settings.
  *
- * @param faults those that happen, or null for those that it says it tolerates
- * @param watched the ids of the invariants that are checked; none for all that are not optional
+ * @param faults the faults to inject, or null for the faults that the example claims to tolerate
+ * @param watched the ids of the invariants to check; empty for all non-optional invariants
  */
 public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched) {
     private static final int NODES = 4;
     private static final int SEEDS = 5;
-    /** Far fewer than the command line takes, and enough for what is as short as these finds are. */
+    /** Far below the command line's default, but enough for these short finds. */
     private static final long REPLAYS = 1500;
     private static final Catalog CATALOG = Catalog.ofDistribution();
 
-    /** An example as it is, or with a bug and the options that it sets. */
+    /** Returns an example with the given bugs and the options that they set. */
     public static Bundled of(String target, String... bugs) {
         Header header = factory(target).completed(Header.of(target, NODES, 0).withBugs(List.of(bugs)));
         return of(header.withTiming(factory(target).create(header).preferences().timing()));
     }
 
-    /** The example that a schedule is of. */
+    /** Returns the example that a schedule header describes. */
     private static Bundled of(Header header) {
         return new Bundled(header, null, Set.of());
     }
 
-    /** The same with an option of the example's own. */
+    /** Returns a copy with the given target option. */
     Bundled with(String option, String value) {
         SortedMap<String, String> options = new TreeMap<>(header.targetOptions());
         options.put(option, value);
         return new Bundled(header.withTargetOptions(options), faults, watched);
     }
 
-    /** The same with these faults and no others. */
+    /** Returns a copy that injects only the given faults. */
     public Bundled withFaults(FaultKind... kinds) {
         return new Bundled(header, Set.of(kinds), watched);
     }
 
-    /** The same in another model of time. */
+    /** Returns a copy with the given timing model. */
     public Bundled in(Timing timing) {
         return new Bundled(header.withTiming(timing), faults, watched);
     }
 
-    /** The same on a network that promises no order. */
+    /** Returns a copy on an unordered network. */
     Bundled onUdp() {
         return new Bundled(header.withNetwork(NetworkKind.UDP), faults, watched);
     }
 
-    /** The same under the eyes of these invariants only. */
+    /** Returns a copy that checks only the given invariants. */
     Bundled watchedBy(String... ids) {
         return new Bundled(header, faults, Set.of(ids));
     }
 
     /**
-     * Asserts that each of the first seeds breaks an invariant within a number of executions, that the find replays,
-     * and that nothing is broken once the bug is off.
+     * Asserts that each seed violates the invariant within the execution limit, that the find replays, and that there
+     * is no violation with the bug off.
      */
     public void breaks(String invariant, int seeds, long executions) {
         for (int seed = 1; seed <= seeds; seed++) {
@@ -111,8 +111,8 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     /**
-     * Returns the schedule by which a seed breaks an invariant within a number of executions; a replay must do the
-     * same.
+     * Returns the schedule with which the seed violates the invariant within the execution limit. Asserts that it
+     * replays.
      */
     public Schedule find(String invariant, long seed, long executions) {
         CampaignResult result = campaign(seed, executions);
@@ -132,9 +132,10 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     /**
-     * Every seed finds a violation within so many executions, and the first find becomes as short as the README says.
+     * Asserts that every seed finds a violation within the execution limit, and that the first find minimizes to the
+     * length given in the README.
      *
-     * @param invariant how the id of the broken one ends: a stronger form of it may break first
+     * @param invariant a suffix of the violated invariant's id, because a stronger variant may fail first
      */
     void isFoundAndBecomes(String invariant, int deliveries, int externals, long executions) {
         for (int seed = 2; seed <= SEEDS; seed++) {
@@ -146,14 +147,14 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                 ScheduleFormat.write(small.schedule(), List.of()));
     }
 
-    /** Nothing is found. */
+    /** Asserts that fuzzing finds no violation. */
     public void isSilent(long executions) {
         CampaignResult result = campaign(1, executions);
         assertEquals(List.of(), result.finds());
         assertEquals(executions, result.tally().executions());
     }
 
-    /** These events are possible one after the other, and break nothing. */
+    /** Asserts that the events can run in order and cause no violation. */
     void allows(String... lines) {
         Outcome outcome = replay(lines);
         assertTrue(outcome instanceof Outcome.Passed, outcome.toString());
@@ -167,7 +168,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         }
     }
 
-    /** The schedules that an example keeps: each shows what its header says, and nothing once its bug is off. */
+    /** Asserts that each saved schedule reproduces its recorded violation, and passes with its bug off. */
     static void keptSchedulesReplay(String folder) throws IOException, ScheduleException {
         List<Path> files;
         try (Stream<Path> all = Files.list(Path.of("../examples", folder, "schedules"))) {
@@ -234,7 +235,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         return GeneralInvariants.addedTo(factory(header.target()).create(header.withNodes(nodes)));
     }
 
-    /** That of a bundled name, or of a scenario among the tests. */
+    /** Returns the factory of a bundled target or a test scenario. */
     private static TargetFactory factory(String target) {
         if (CATALOG.names().contains(target)) {
             try (TargetSource source = CATALOG.open(target, List.of())) {

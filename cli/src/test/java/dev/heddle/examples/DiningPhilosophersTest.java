@@ -2,20 +2,20 @@ package dev.heddle.examples;
 
 import org.junit.jupiter.api.Test;
 
-/** What examples/dining-philosophers/README.md promises. */
+/** Verifies the claims in examples/dining-philosophers/README.md. */
 class DiningPhilosophersTest {
     @Test
-    void thoseWhoAllReachLeftFirstStarve() {
+    void philosophersStarveIfAllReachLeftFirst() {
         Bundled.of("dining-philosophers", "left-first").isFoundAndBecomes("no-progress", 0, 4, 500);
     }
 
     @Test
-    void withOneWhoReachesRightNobodyDoes() {
+    void noPhilosopherStarvesIfOneReachesRightFirst() {
         Bundled.of("dining-philosophers").isSilent(300);
     }
 
     @Test
-    void theSchedulesThatAreKeptReplay() throws Exception {
+    void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("dining-philosophers");
     }
 }

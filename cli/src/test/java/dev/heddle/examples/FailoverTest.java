@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What examples/failover/README.md promises. */
+/** Verifies the claims in examples/failover/README.md. */
 class FailoverTest {
     @Test
     void aStandbyThatForgetsLeavesABlackHole() {
@@ -13,12 +13,12 @@ class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"remember", "log", "ask", "stabilize", "transaction", "multicast", "facts"})
-    void noRemedyLeavesOne(String remedy) {
+    void eachRemedyPreventsBlackHoles(String remedy) {
         Bundled.of("failover").with("controller", remedy).isSilent(1_000);
     }
 
     @Test
-    void theSchedulesThatAreKeptReplay() throws Exception {
+    void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("failover");
     }
 }

@@ -4,21 +4,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What examples/failure-detector/README.md promises. */
+/** Verifies the claims in examples/failure-detector/README.md. */
 class FailureDetectorTest {
     @Test
-    void aDetectorThatBearsAGrudgeIsInaccurateForEver() {
+    void permanentSuspicionViolatesEventualAccuracy() {
         Bundled.of("failure-detector", "grudge").isFoundAndBecomes("eventual-accuracy", 0, 4, 200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fixed", "learning"})
-    void theRightOneIsAccurateInTheEnd(String patience) {
+    void correctDetectorIsEventuallyAccurate(String patience) {
         Bundled.of("failure-detector").with("patience", patience).isSilent(300);
     }
 
     @Test
-    void theSchedulesThatAreKeptReplay() throws Exception {
+    void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("failure-detector");
     }
 }

@@ -8,35 +8,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What examples/failure-models/README.md promises. */
+/** Verifies the claims in examples/failure-models/README.md. */
 class FailureModelsTest {
     private static final String TARGET = "failure-models";
 
     @Test
-    void copiesThatKnowNothingOfEachOtherAreNoRegisterEvenWithoutFaults() {
+    void independentReplicasAreNotLinearizableEvenWithoutFaults() {
         Bundled.of(TARGET, "local").withFaults().isFoundAndBecomes("linearizability", 0, 5, 200);
     }
 
     @Test
-    void whatIsNotSyncedIsForgotten() {
+    void unsyncedWritesAreLost() {
         Bundled.of(TARGET, "no-sync").isFoundAndBecomes("linearizability", 0, 8, 1_000);
     }
 
     @Test
-    void aSequencerDoesNotBearPartitions() {
+    void sequencerDoesNotToleratePartitions() {
         Bundled.of(TARGET).with("protocol", "sequencer").withFaults(PartitionFault.KIND)
                 .isFoundAndBecomes("linearizability", 0, 8, 500);
     }
 
     @Test
-    void aMajorityDoesNotBearRecoveries() {
+    void majorityDoesNotTolerateRecoveries() {
         Bundled.of(TARGET).with("protocol", "majority").withFaults(Crash.KIND, Recover.KIND)
                 .isFoundAndBecomes("linearizability", 0, 8, 1_000);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"sequencer", "majority", "durable", "checksums"})
-    void eachProtocolBearsWhatItSaysItTolerates(String protocol) {
+    void eachProtocolToleratesItsDeclaredFaults(String protocol) {
         Bundled.of(TARGET).with("protocol", protocol).isSilent(300);
     }
 
@@ -56,7 +56,7 @@ class FailureModelsTest {
     }
 
     @Test
-    void theSchedulesThatAreKeptReplay() throws Exception {
+    void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("failure-models");
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each invariant of the bundled Raft can fire: alone, it is broken soon by plain fuzzing of a Raft that is wrong. */
+/** Each invariant of the bundled Raft, checked alone, quickly detects a bug under plain fuzzing. */
 class RaftInvariantsTest {
     private static final int SEEDS = 3;
 
@@ -31,7 +31,7 @@ class RaftInvariantsTest {
         "linearizability, read-index-before-commit, 1000",
         "convergence, no-prevote-livelock, 1000"
     })
-    void aBugOfTheCatalogueBreaks(String invariant, String bug, long executions) {
+    void seededBugViolatesTheInvariant(String invariant, String bug, long executions) {
         Bundled.of("raft", bug).watchedBy(invariant).breaks(invariant, SEEDS, executions);
     }
 
@@ -43,29 +43,29 @@ class RaftInvariantsTest {
         "convergence, nothing-commits, 100",
         "no-progress, committed-called-lost, 100"
     })
-    void aDecisionThatIsAllWrongBreaks(String invariant, String decision, long executions) {
+    void testOnlyBugViolatesTheInvariant(String invariant, String decision, long executions) {
         Bundled.of(WrongRaft.class.getName(), decision).watchedBy(invariant).breaks(invariant, SEEDS, executions);
     }
 
-    /** With both, it says that it tolerates severed links. */
+    /** With PreVote and CheckQuorum, the target claims to tolerate severed links. */
     @Test
-    void whereLinksAreSeveredTheRightRaftSettles() {
+    void correctRaftConvergesDespiteSeveredLinks() {
         Bundled.of("raft").with("pre-vote", "on").with("check-quorum", "on").isSilent(300);
     }
 
-    /** How bugs that fuzzing seldom finds do their harm, event by event. */
+    /** The saved schedules cover bugs that fuzzing rarely finds. */
     @Test
-    void keptSchedulesShowTheirBugs() throws IOException, ScheduleException {
+    void savedSchedulesReproduceTheirBugs() throws IOException, ScheduleException {
         Bundled.keptSchedulesReplay("raft");
     }
 
     @Test
-    void anOptionalOneFiresWhereItIsAskedFor() {
+    void optionalInvariantIsCheckedOnRequest() {
         Bundled.of("raft", "raft-66").onUdp().watchedBy("commit-index").breaks("commit-index", SEEDS, 1000);
     }
 
     @Test
-    void noneIsLeftOut() {
+    void targetHasTheExpectedInvariants() {
         Target raft = Catalog.scenario(RaftScenario.class).create(4, NetworkKind.FIFO, List.of(), new TreeMap<>());
         assertEquals(
                 List.of("election-safety", "leader-append-only", "log-matching", "leader-completeness",

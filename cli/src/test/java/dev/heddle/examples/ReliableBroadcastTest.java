@@ -2,25 +2,25 @@ package dev.heddle.examples;
 
 import org.junit.jupiter.api.Test;
 
-/** What examples/reliable-broadcast/README.md promises. */
+/** Verifies the claims in examples/reliable-broadcast/README.md. */
 class ReliableBroadcastTest {
     @Test
-    void withoutRelaysTheSenderTakesItsWordWithIt() {
+    void omittingRelaysViolatesAgreement() {
         Bundled.of("reliable-broadcast", "no-relay").isFoundAndBecomes("agreement", 0, 6, 10_000);
     }
 
     @Test
-    void whoDeliversFirstMayBeTheOnlyOne() {
+    void deliveringBeforeRelayingViolatesUniformAgreement() {
         Bundled.of("reliable-broadcast", "deliver-first").isFoundAndBecomes("uniform-agreement", 0, 7, 10_000);
     }
 
     @Test
-    void theRightOneAgrees() {
+    void correctBroadcastPasses() {
         Bundled.of("reliable-broadcast").isSilent(500);
     }
 
     @Test
-    void theSchedulesThatAreKeptReplay() throws Exception {
+    void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("reliable-broadcast");
     }
 }

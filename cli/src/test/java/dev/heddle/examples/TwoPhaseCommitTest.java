@@ -2,7 +2,7 @@ package dev.heddle.examples;
 
 import org.junit.jupiter.api.Test;
 
-/** What examples/two-phase-commit/README.md promises. */
+/** Verifies the claims in examples/two-phase-commit/README.md. */
 class TwoPhaseCommitTest {
     @Test
     void aParticipantThatGivesUpAloneDisagrees() {
@@ -15,12 +15,12 @@ class TwoPhaseCommitTest {
     }
 
     @Test
-    void theRightOneAgreesAndLeavesNobodyInDoubt() {
+    void correctProtocolPasses() {
         Bundled.of("two-phase-commit").isSilent(300);
     }
 
     @Test
-    void theSchedulesThatAreKeptReplay() throws Exception {
+    void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("two-phase-commit");
     }
 }

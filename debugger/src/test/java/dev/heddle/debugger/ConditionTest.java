@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Comparisons of fields. */
 class ConditionTest {
     private static final Map<String, String> STATE = Map.of("term", "10", "role", "Leader", "log", "[1:w7, 2:w8]");
 
@@ -37,7 +36,7 @@ class ConditionTest {
     }
 
     @Test
-    void whatComparesNothingIsNoCondition() {
+    void textWithoutAComparisonIsNotACondition() {
         assertNull(Condition.of("VoteReply"));
     }
 }

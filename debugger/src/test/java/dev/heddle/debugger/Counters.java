@@ -24,20 +24,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Three nodes that count: a node's timer {@code tick} makes it send its count and one to the next node, which takes
- * it over and, where it is even, has a task {@code note} count it. A count of the limit breaks the invariant.
+ * Three counting nodes. When its timer {@code tick} fires, a node sends its count plus one to the next node. The
+ * receiver adopts the count and, if it is even, starts a task {@code note}. Reaching the limit violates the invariant.
  *
- * @param mark ends the text of each message, for a target that is not the same twice
+ * @param mark supplies a suffix for each message, to simulate a nondeterministic target
  */
 public record Counters(long limit, Supplier<String> mark) implements Target {
     private static final long TICK_NANOS = 50_000_000L;
 
-    /** One with this limit, the same in every execution. */
+    /** Returns a deterministic target with the given limit. */
     public static Counters upTo(long limit) {
         return new Counters(limit, () -> "");
     }
 
-    /** A node's own state. */
     private static final class State implements NodeView {
         private long count;
         private long notes;
@@ -176,7 +175,7 @@ public record Counters(long limit, Supplier<String> mark) implements Target {
 
         @Override
         public void stop(Node node) {
-            // Nothing but its handle is left of it.
+            // There is nothing to stop.
         }
 
         @Override
@@ -199,7 +198,7 @@ public record Counters(long limit, Supplier<String> mark) implements Target {
 
         @Override
         public void close() {
-            // Nothing is held.
+            // There is nothing to release.
         }
     }
 }

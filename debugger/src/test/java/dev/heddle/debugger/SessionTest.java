@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Moving over an execution, and changing it. */
+/** Tests navigating and editing an execution. */
 class SessionTest {
     private final Session session = Talk.ofChain().session();
 
@@ -42,7 +42,7 @@ class SessionTest {
     }
 
     @Test
-    void theWorldIsAsItWasAtEveryStepWhicheverWayOneComes() {
+    void stateAtAStepIsIndependentOfNavigation() {
         List<List<String>> forwards = new ArrayList<>();
         for (int step = 0; step <= 8; step++) {
             session.goTo(step);
@@ -57,7 +57,7 @@ class SessionTest {
     }
 
     @Test
-    void statesAreThoseOfTheStep() {
+    void statesMatchTheCurrentStep() {
         assertEquals("0", session.timeline().state("n2", 4).get("count"));
         assertEquals("1", session.timeline().state("n2", 5).get("count"));
         assertEquals("1", session.timeline().state("n2", 8).get("count"));
@@ -65,7 +65,7 @@ class SessionTest {
     }
 
     @Test
-    void anEventOfOnesOwnHappensHereAndTheRestFollowsAsFarAsItGoes() {
+    void insertedEventRunsAndLaterEventsReplayIfPossible() {
         session.goTo(4);
         session.perform(events("drop n1 -> n2 Count{1} #1"));
         assertEquals(5, session.position());
@@ -77,7 +77,7 @@ class SessionTest {
     }
 
     @Test
-    void whatWasSkippedIsTriedAgainAfterTheNextChange() {
+    void skippedEventsAreRetriedAfterTheNextChange() {
         session.goTo(4);
         session.perform(events("fire n1 tick #2"));
         session.perform(events("crash n2"));
@@ -88,7 +88,7 @@ class SessionTest {
     }
 
     @Test
-    void whatCannotHappenChangesNothing() {
+    void impossibleEventChangesNothing() {
         Timeline before = session.timeline();
         session.goTo(3);
         assertThrows(DebuggerException.class, () -> session.perform(events("deliver n1 -> n2 Count{1} #1")));
@@ -127,7 +127,7 @@ class SessionTest {
     }
 
     @Test
-    void whatIsSavedEndsHereAndNamesWhatItEndsIn() {
+    void savedScheduleEndsAtTheCurrentStepWithItsOutcome() {
         Session broken = new Talk(Counters.upTo(2), Talk.CHAIN).session();
         broken.goTo(7);
         Schedule whole = broken.saved();
@@ -139,7 +139,7 @@ class SessionTest {
     }
 
     @Test
-    void aStrategyGoesOnFromHereTheSameForTheSameSeed() {
+    void explorationFromTheCurrentStepIsDeterministic() {
         session.goTo(5);
         session.forget();
         assertEquals(40, session.explore(Strategies.all().get(0), 3, 40));
@@ -154,7 +154,7 @@ class SessionTest {
     }
 
     @Test
-    void whatIsInterruptedChangesNothing() {
+    void interruptedOperationChangesNothing() {
         Timeline before = session.timeline();
         session.goTo(5);
         StrategyFactory interrupting = choosing(world -> {
@@ -168,7 +168,7 @@ class SessionTest {
     }
 
     @Test
-    void aFairEndIsFollowedByWhatComesByRule() {
+    void fairEndIsFollowedByAutomaticSteps() {
         session.goTo(6);
         session.perform(List.of(session.settle()));
         assertEquals(9, session.timeline().size());
@@ -180,13 +180,13 @@ class SessionTest {
     }
 
     @Test
-    void causesGoBackToWhatCameFromOutside() {
+    void causesLeadBackToExternalEvents() {
         assertEquals(List.of(7, 6, 2), session.timeline().causes(session.timeline().step(8).event(), 7));
         assertEquals(List.of(), session.timeline().causes(session.timeline().step(2).event(), 1));
     }
 
     @Test
-    void aTargetThatIsNotTheSameTwiceIsNoticed() {
+    void nondeterministicTargetIsDetected() {
         int[] made = {0};
         Counters target = new Counters(100, () -> "at" + made[0]++);
         Session changing = new Talk(target, "boot n1\nboot n2\nfire n1 tick #1\n").session();
@@ -196,7 +196,7 @@ class SessionTest {
     }
 
     @Test
-    void aThousandStepsBackShowWhatWasThere() {
+    void canStepBackAThousandTimesAndReturn() {
         session.goTo(8);
         session.forget();
         session.explore(Strategies.all().get(0), 1, 1500);
@@ -212,7 +212,7 @@ class SessionTest {
     }
 
     @Test
-    void whatIsNobodysMistakeIsNotTakenForOne() {
+    void internalErrorIsNotReportedAsAUserError() {
         StrategyFactory faulty = choosing(world -> {
             throw new IllegalArgumentException("a fault of ours");
         });

@@ -10,9 +10,9 @@ import dev.heddle.harness.schedule.NetworkKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A session of the counters, and what its screen shows. */
+/** A debugger session on {@link Counters} with captured output. */
 public final class Talk {
-    /** n1 counts n2 up to 1, n2 counts n3 up to 2. */
+    /** A schedule in which n1 raises n2's count to 1, and n2 raises n3's count to 2. */
     public static final String CHAIN = """
             boot n1
             boot n2
@@ -45,7 +45,7 @@ public final class Talk {
         interpreter = new Interpreter(session, (style, line) -> shown.add(line));
     }
 
-    /** One that is about the chain. */
+    /** Returns a session on {@link #CHAIN}. */
     public static Talk ofChain() {
         return new Talk(Counters.upTo(100), CHAIN);
     }
@@ -58,7 +58,7 @@ public final class Talk {
         return interpreter;
     }
 
-    /** Carries out lines; what was shown from the first of them on. */
+    /** Runs the commands and returns their output. */
     public String say(String... lines) {
         shown.clear();
         for (String line : lines) {
@@ -67,7 +67,7 @@ public final class Talk {
         return String.join("\n", shown);
     }
 
-    /** What a line is refused with. */
+    /** Returns the error message for an invalid command. */
     public String refused(String line) {
         try {
             interpreter.execute(line);

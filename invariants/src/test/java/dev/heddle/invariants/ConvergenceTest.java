@@ -54,7 +54,7 @@ class ConvergenceTest {
         settled();
     }
 
-    /** Another probe is always on its way then. */
+    /** In simulated time, another probe is always in flight. */
     @Test
     void inSimulatedTimeOneCommittedEntryOfTheTermIsEnough() {
         cluster.simulated = true;
@@ -73,20 +73,20 @@ class ConvergenceTest {
     }
 
     @Test
-    void anOldLeaderThatDoesNotKnowYetIsAStraggler() {
+    void staleLeaderIsAStraggler() {
         state(leader(1, log(1)), leader(2, log(1)), in(2, 0), in(2, 0));
         owed(List.of("n2", "n1"), "n1 does not follow n2 after faults have stopped:"
                 + " it is in term 1 and has committed up to 0, the leader in term 2 up to 0");
     }
 
     @Test
-    void nobodyLeads() {
+    void missingLeaderIsAViolation() {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
         owed(List.of(), "there is no leader after faults have stopped");
     }
 
     @Test
-    void aLeaderThatTakesNoProbeIsNone() {
+    void probedLeaderMustCommitInItsTerm() {
         probed();
         state(leader(3, log(1, 2)).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
         owed(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
@@ -94,21 +94,21 @@ class ConvergenceTest {
     }
 
     @Test
-    void whatIsAppendedMustCommit() {
+    void appendedEntriesMustCommit() {
         state(leader(2, log(1, 2)).withCommitIndex(1), in(2, 1), in(2, 1), in(2, 1));
         owed(List.of("n1"), "n1, leader of term 2, commits nothing of its term after faults have stopped:"
                 + " its commit index is 1, its log ends at 2");
     }
 
     @Test
-    void whoeverDoesNotKnowWhatIsCommittedDoesNotFollow() {
+    void followersMustLearnTheCommitIndex() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 1), in(2, 2));
         owed(List.of("n1", "n3"), "n3 does not follow n1 after faults have stopped:"
                 + " it is in term 2 and has committed up to 1, the leader in term 2 up to 2");
     }
 
     @Test
-    void onlyMembersMustFollowAndOnlyThoseThatLive() {
+    void onlyLiveMembersMustFollow() {
         PlainView led = leader(2, log(1, 2)).withCommitIndex(2).withMembers(Set.of("n1", "n2", "n3"));
         state(led, in(2, 2), null, in(7, 0));
         settled();
@@ -127,7 +127,7 @@ class ConvergenceTest {
                 + " its commit index is 2, its log ends at 2");
     }
 
-    /** What is promised where links are severed, to servers with PreVote and CheckQuorum. */
+    /** Checks the guarantees that PreVote and CheckQuorum give if links are severed. */
     private final Monitor promising = RaftInvariants.convergence(Duration.ofSeconds(1)).newMonitor();
 
     private void afterMillis(long millis) {
@@ -145,7 +145,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void whereALinkIsSeveredRaftPromisesNothing() {
+    void plainRaftNeedNotConvergeIfALinkIsSevered() {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
         severed("n1 -> n2");
         settled();
@@ -153,7 +153,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void withoutAConnectedMajorityNobodyPromisesAnything() {
+    void convergenceIsNotRequiredWithoutAConnectedMajority() {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
         severed("n1 -> n2", "n3 -> n4");
         assertFalse(promising.awaits(cluster));
@@ -161,7 +161,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void aLeaderMustStayWhereALinkIsSevered() {
+    void leaderMustBeStableIfALinkIsSevered() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 2), in(7, 0));
         severed("n1 -> n4");
         promised("no leader stays although a majority is connected; now it is n1, in term 2");
@@ -180,7 +180,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void whereAllAreConnectedALeaderMayBeNew() {
+    void leaderMayBeNewIfAllNodesAreConnected() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 2), in(7, 0));
         promised("n4 does not follow n1 after faults have stopped: it is in term 7 and has committed up to 0,"
                 + " the leader in term 2 up to 2");
@@ -189,7 +189,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void whoReachesTheLeaderAndIsReachedMustFollow() {
+    void nodesConnectedToTheLeaderMustFollow() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 1), in(2, 2));
         severed("n1 -> n4");
         assertTrue(promising.awaits(cluster));
@@ -218,7 +218,7 @@ class ConvergenceTest {
         assertFalse(promising.awaits(cluster), "n4 is down");
     }
 
-    /** A server while its membership changes. */
+    /** The view of a server during a membership change. */
     private record Changing(
             long term, String votedFor, boolean leader, long commitIndex, long lastApplied, RaftLog log,
             Object incarnation, Set<String> members) implements RaftView {

@@ -29,7 +29,7 @@ class DifferentialTest {
     private final Map<String, Integer> breakages = new TreeMap<>();
 
     @Test
-    void aRightRaftBreaksNothing() {
+    void correctRaftPasses() {
         for (int seed = 0; seed < 400; seed++) {
             compareOnModel(3 + seed % 3, seed, 400, null);
         }
@@ -37,7 +37,7 @@ class DifferentialTest {
     }
 
     @Test
-    void aRightRaftLookedAtNowAndThenBreaksNothing() {
+    void correctRaftPassesSparseChecks() {
         for (int seed = 0; seed < 300; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             RaftModel model = new RaftModel(NODES, random, null);
@@ -60,7 +60,7 @@ class DifferentialTest {
     }
 
     @Test
-    void aRightRaftKeepsWhatItPromised() {
+    void correctRaftIsDurable() {
         for (int seed = 0; seed < 400; seed++) {
             assertNull(brokenPromise(seed, null));
         }
@@ -69,7 +69,7 @@ class DifferentialTest {
     @ParameterizedTest
     @EnumSource(names = {"VOTES_TWICE", "VOTES_FOR_SHORT_LOGS", "COMMITS_UNREPLICATED",
         "TRUNCATES_ALWAYS", "ACKNOWLEDGES_UNSYNCED"})
-    void aWrongRaftBreaksItsPromises(RaftModel.Defect defect) {
+    void faultyRaftViolatesDurability(RaftModel.Defect defect) {
         assertTrue(IntStream.range(0, 5000).anyMatch(seed -> brokenPromise(seed, defect) != null), "found by none");
     }
 
@@ -92,7 +92,7 @@ class DifferentialTest {
 
     @ParameterizedTest
     @EnumSource
-    void aWrongRaftBreaksTheSameAtTheSameStep(RaftModel.Defect defect) {
+    void checkersAgreeOnFaultyRaft(RaftModel.Defect defect) {
         int seed = 0;
         while (breakages.values().stream().mapToInt(n -> n).sum() < 8 && seed < 5000) {
             compareOnModel(3 + seed % 3, seed, 400, defect);
@@ -102,7 +102,7 @@ class DifferentialTest {
     }
 
     @Test
-    void randomStatesBreakTheSameAtTheSameStep() {
+    void checkersAgreeOnRandomStates() {
         for (int seed = 0; seed < 3000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             RandomStates states = new RandomStates(NODES, random);

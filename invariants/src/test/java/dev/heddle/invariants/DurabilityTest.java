@@ -14,13 +14,13 @@ class DurabilityTest {
     private final Story story = new Story(RaftInvariants.durability(
             answer -> answer.startsWith("committed ") ? Long.parseLong(answer.substring("committed ".length())) : 0));
 
-    /** Three of four have the entry, n1 tells its client. */
+    /** Returns a story in which three of four servers have the entry and n1 has acknowledged it. */
     private Story acknowledged() {
         return story.step(4, follower(1, log())).step(2, follower(1, ONE)).step(3, follower(1, ONE))
                 .tells(1, "committed 1").step(1, leader(1, ONE).withCommitIndex(1));
     }
 
-    /** A server of another incarnation. */
+    /** Returns the view of a restarted server. */
     private static PlainView again(PlainLog log) {
         return follower(1, log).withIncarnation(new Object());
     }
@@ -31,14 +31,14 @@ class DurabilityTest {
     }
 
     @Test
-    void everybodyMayCrashAndRecover() {
+    void allServersMayCrashAndRecover() {
         acknowledged().crash(1).crash(2).crash(3).crash(4)
                 .step(4, follower(1, log())).step(1, follower(1, ONE))
                 .step(2, follower(1, ONE)).step(3, follower(1, ONE));
     }
 
     @Test
-    void whatNobodyWasToldMayGo() {
+    void unacknowledgedEntriesMayBeLost() {
         story.step(1, leader(1, ONE)).step(2, follower(1, ONE)).step(3, follower(1, ONE)).tells(1, "no leader")
                 .step(1, follower(1, log())).step(2, follower(1, log())).step(3, leader(2, log()));
     }
@@ -50,68 +50,68 @@ class DurabilityTest {
     }
 
     @Test
-    void aDeposedLeaderMayLackIt() {
+    void deposedLeaderMayLackTheEntry() {
         acknowledged().step(4, leader(1, log()));
     }
 
     @Test
-    void aLaterLeaderWithoutItBreaksIt() {
+    void laterLeaderWithoutTheEntryIsAViolation() {
         acknowledged().step(4, follower(2, log())).breaks(4, leader(2, log()), List.of("n4", "n1"),
                 "n4, leader of term 2, lacks 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
-    void aLeaderThatTurnsOutToLeadALaterTermBreaksIt() {
+    void aLeaderThatTurnsOutToLeadALaterTermIsAViolation() {
         PlainLog empty = log();
         acknowledged().step(4, leader(1, empty)).breaks(4, leader(2, empty), List.of("n4", "n1"),
                 "n4, leader of term 2, lacks 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
-    void aMajorityThatForgotBreaksIt() {
+    void lossOnAMajorityIsAViolation() {
         acknowledged().crash(2).breaks(2, again(log()), List.of("n2", "n4"),
                 "2 of 4 lack 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
-    void whoeverIsDownIsNotCounted() {
+    void crashedServersAreNotCounted() {
         acknowledged().crash(4).crash(2).step(2, again(log())).crash(2)
                 .step(4, follower(1, log())).crash(3).breaks(3, again(log()), List.of("n3", "n4"),
                         "2 of 4 lack 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
-    void aRestartThatForgetsIsNoCrash() {
+    void lossInARestartWithoutACrashIsIgnored() {
         acknowledged().step(2, again(log())).step(3, again(log()));
     }
 
     @Test
-    void whatIsLostWhileUpIsLeftToOthersUntilALeaderLacksIt() {
+    void lossWithoutACrashIsIgnoredUntilALeaderLacksTheEntry() {
         acknowledged().step(2, follower(1, log())).step(3, follower(1, log())).crash(2).step(2, again(log()))
                 .breaks(3, leader(2, log()), List.of("n3", "n1"),
                         "n3, leader of term 2, lacks 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
-    void whoeverTellsTooSoonForgetsAtItsPeril() {
+    void losingAPrematurelyAcknowledgedEntryIsAViolation() {
         story.tells(1, "committed 1").step(1, leader(1, ONE)).step(2, follower(1, log())).step(3, follower(1, log()))
                 .crash(1).breaks(1, again(log()), List.of("n1", "n2", "n3"),
                         "3 of 4 lack 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
-    void tellingOfWhatIsNotThereBreaksIt() {
+    void acknowledgingAMissingEntryIsAViolation() {
         story.step(1, leader(1, ONE)).tells(1, "committed 2").breaks(1, leader(1, ONE), List.of("n1"),
                 "n1 told c1 that its command is committed at index 2, its log ends at 1");
     }
 
     @Test
-    void whoeverRestartedSinceMayHaveLostWhatItTold() {
+    void restartedServerMayLackTheEntryItJustAcknowledged() {
         story.step(1, leader(1, ONE)).tells(1, "committed 1").step(1, again(log()));
     }
 
     @Test
-    void anotherEntryInItsPlaceIsNotIt() {
+    void differentEntryAtTheIndexCountsAsMissing() {
         acknowledged().crash(2).breaks(2, again(log(2)), List.of("n2", "n4"),
                 "2 of 4 lack 1:c1t1 at index 1, which n1 told c1 is committed");
     }
@@ -127,7 +127,7 @@ class DurabilityTest {
     }
 
     @Test
-    void afterAChangeOfMembershipLeadersAreHeldToItStill() {
+    void leadersMustKeepTheEntryAfterAMembershipChange() {
         acknowledged().step(1, leader(1, ONE).withMembers(Set.of("n1")))
                 .step(2, again(log())).step(3, again(log()))
                 .breaks(2, leader(3, log()), List.of("n2", "n1"),

@@ -25,13 +25,13 @@ class ElectionSafetyTest {
     }
 
     @Test
-    void twoLeadersAtATimeBreakIt() {
+    void twoSimultaneousLeadersAreAViolation() {
         story.step(1, leader(4, log())).step(2, follower(4, log()))
                 .breaks(3, leader(4, log()), List.of("n1", "n3"), "n1 and n3 were both elected in term 4");
     }
 
     @Test
-    void twoLeadersOneAfterTheOtherBreakIt() {
+    void twoSuccessiveLeadersInATermAreAViolation() {
         story.step(2, leader(4, log())).step(2, follower(5, log())).step(2, leader(6, log()))
                 .breaks(1, leader(4, log()), List.of("n2", "n1"), "n2 and n1 were both elected in term 4");
     }
@@ -43,7 +43,7 @@ class ElectionSafetyTest {
     }
 
     @Test
-    void theSameLeaderTwiceIsNoBreach() {
+    void sameLeaderTwiceIsAllowed() {
         story.step(1, leader(4, log())).step(1, follower(4, log())).step(1, leader(4, log()));
     }
 }

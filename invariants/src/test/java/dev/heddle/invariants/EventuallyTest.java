@@ -39,14 +39,14 @@ class EventuallyTest {
     }
 
     @Test
-    void isNotOwedIfALinkIsSevered() {
+    void isNotRequiredIfALinkIsSevered() {
         cluster.cut.add("n1 -> n2");
         assertFalse(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, true));
     }
 
     @Test
-    void isSettledAsSoonAsNothingIsOwed() {
+    void isSettledAsSoonAsThePropertyHolds() {
         cluster.views[1] = UP;
         assertFalse(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, true));

@@ -17,7 +17,7 @@ final class FakeCluster implements Cluster {
     boolean calm = true;
     boolean simulated;
     boolean startedBeforeCommands = true;
-    /** The links that carry nothing, as {@code n1 -> n2}. */
+    /** The cut links, in the form {@code n1 -> n2}. */
     final Set<String> cut = new TreeSet<>();
     long nowNanos;
 

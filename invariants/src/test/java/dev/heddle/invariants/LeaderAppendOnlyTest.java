@@ -30,7 +30,7 @@ class LeaderAppendOnlyTest {
     }
 
     @Test
-    void aLeaderThatLostOfficeMayTruncateAndReturn() {
+    void deposedLeaderMayTruncateAndBeReelected() {
         story.step(1, leader(2, log(1, 2, 2))).step(1, follower(3, log(1))).step(1, leader(4, log(1)));
     }
 
@@ -45,37 +45,37 @@ class LeaderAppendOnlyTest {
     }
 
     @Test
-    void onlyOneTimeInOfficeCounts() {
+    void eachLeadershipPeriodIsCheckedSeparately() {
         story.step(1, leader(2, log(1, 2))).step(1, follower(2, log(1))).step(1, leader(2, log(1)))
                 .step(1, leader(2, log(1, 2))).crash(1).step(1, leader(2, log(1)));
     }
 
     @Test
-    void deletingBreaksIt() {
+    void deletingIsAViolation() {
         story.step(1, leader(2, log(1, 2, 2)))
                 .breaks(1, leader(2, log(1, 2)), List.of("n1"), "n1, leading term 2, deleted 2:c3t2 at index 3");
     }
 
     @Test
-    void deletingAllBreaksIt() {
+    void deletingAllIsAViolation() {
         story.step(1, leader(2, log(1, 2)))
                 .breaks(1, leader(2, log()), List.of("n1"), "n1, leading term 2, deleted 1:c1t1 at index 1");
     }
 
     @Test
-    void overwritingTheTermBreaksIt() {
+    void overwritingTheTermIsAViolation() {
         story.step(1, leader(2, log(1, 1, 2))).breaks(1, leader(2, log(1, 2, 2, 2)), List.of("n1"),
                 "n1, leading term 2, overwrote 1:c2t1 with 2:c2t2 at index 2");
     }
 
     @Test
-    void overwritingTheCommandBreaksIt() {
+    void overwritingTheCommandIsAViolation() {
         story.step(1, leader(2, log(1).append(2, "x"))).breaks(1, leader(2, log(1).append(2, "y")), List.of("n1"),
                 "n1, leading term 2, overwrote 2:x with 2:y at index 2");
     }
 
     @Test
-    void deletingBehindACompactionBreaksIt() {
+    void deletingBehindACompactionIsAViolation() {
         story.step(1, leader(2, log(1, 1, 2, 2))).breaks(1, leader(2, log(1, 1, 2).compactTo(2)), List.of("n1"),
                 "n1, leading term 2, deleted 2:c4t2 at index 4");
     }

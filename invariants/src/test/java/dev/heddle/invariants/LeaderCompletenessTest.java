@@ -19,31 +19,31 @@ class LeaderCompletenessTest {
     }
 
     @Test
-    void whatIsNotCommittedMayBeMissing() {
+    void uncommittedEntriesMayBeMissing() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(1)).step(2, leader(2, log(1))).step(2, leader(2, log(1, 2)));
     }
 
     @Test
-    void aLeaderOfTheSameOrALowerTermNeedNotHaveIt() {
+    void leaderOfTheSameOrALowerTermMayLackTheEntry() {
         story.step(1, leader(1, log(1)))
                 .step(2, leader(2, log(1, 2)).withCommitIndex(2))
                 .step(1, leader(1, log(1, 1)));
     }
 
     @Test
-    void aMissingEntryBreaksIt() {
+    void aMissingEntryIsAViolation() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(2)).breaks(2, leader(2, log(1)), List.of("n2", "n1"),
                 "n2, leader of term 2, lacks 1:c2t1 at index 2, which n1 had committed in term 1");
     }
 
     @Test
-    void anotherEntryInItsPlaceBreaksIt() {
+    void replacedEntryIsAViolation() {
         story.step(1, leader(3, log(1, 3)).withCommitIndex(2)).breaks(2, leader(4, log(1, 2)), List.of("n2", "n1"),
                 "n2, leader of term 4, has 2:c2t2 and lacks 3:c2t3 at index 2, which n1 had committed in term 3");
     }
 
     @Test
-    void aCommitUnderALeaderOfAHigherTermBreaksIt() {
+    void aCommitUnderALeaderOfAHigherTermIsAViolation() {
         story.step(1, leader(1, log(1))).step(2, leader(2, log())).breaks(1, leader(1, log(1)).withCommitIndex(1),
                 List.of("n2", "n1"),
                 "n2, leader of term 2, lacks 1:c1t1 at index 1, which n1 had committed in term 1");
@@ -81,14 +81,14 @@ class LeaderCompletenessTest {
     }
 
     @Test
-    void aLeaderThatLosesACommittedEntryBreaksIt() {
+    void aLeaderThatLosesACommittedEntryIsAViolation() {
         story.step(1, leader(1, log(1)).withCommitIndex(1)).step(2, leader(2, log(1, 2)))
                 .breaks(2, leader(2, log()), List.of("n2", "n1"),
                         "n2, leader of term 2, lacks 1:c1t1 at index 1, which n1 had committed in term 1");
     }
 
     @Test
-    void compactedEntriesAreTakenToBeThere() {
+    void compactedEntriesAreAssumedPresent() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(2))
                 .step(2, leader(2, log(1, 1).compactTo(2)))
                 .step(3, follower(2, log(1, 1, 2, 2).compactTo(3)).withCommitIndex(4))
@@ -100,7 +100,7 @@ class LeaderCompletenessTest {
 
     /** Figure 8 (d): S1 committed index 2 of an earlier term because a majority stored it (§5.4.2). */
     @Test
-    void committingAnEarlierTermsEntryByCountingBreaksIt() {
+    void committingAnEarlierTermsEntryByCountingIsAViolation() {
         story.step(1, leader(2, log(1, 2)))
                 .step(2, follower(2, log(1, 2)))
                 .step(4, leader(3, log(1, 3)))
@@ -113,14 +113,14 @@ class LeaderCompletenessTest {
     }
 
     @Test
-    void whatASnapshotEndsWithWasCommitted() {
+    void lastSnapshotEntryCountsAsCommitted() {
         story.step(1, leader(1, log(1, 1).compactTo(2)).withCommitIndex(2))
                 .breaks(2, leader(2, log(1)), List.of("n2", "n1"),
                         "n2, leader of term 2, lacks 1:(compacted) at index 2, which n1 had committed in term 1");
     }
 
     @Test
-    void aSnapshotTellsTheTermOnly() {
+    void snapshotRevealsOnlyTheTerm() {
         story.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
                 .step(2, leader(2, log().append(1, "y")))
                 .breaks(3, leader(3, log().append(2, "x")), List.of("n3", "n1"),
@@ -129,7 +129,7 @@ class LeaderCompletenessTest {
     }
 
     @Test
-    void whatASnapshotDoesNotTellALaterCommitDoes() {
+    void laterCommitRevealsTheCommandOfASnapshotEntry() {
         story.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
                 .step(2, leader(2, log().append(1, "y")))
                 .breaks(3, follower(2, log().append(1, "x")).withCommitIndex(1), List.of("n2", "n1"),
@@ -144,7 +144,7 @@ class LeaderCompletenessTest {
     }
 
     @Test
-    void aSnapshotOfWhichTheTermIsNotKnownTellsNothing() {
+    void snapshotWithAnUnknownTermIsIgnored() {
         story.step(1, leader(1, new PlainLog(3, List.of())).withCommitIndex(2)).step(2, leader(2, log(1)));
     }
 }

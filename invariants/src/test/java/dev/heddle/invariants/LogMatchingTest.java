@@ -27,21 +27,21 @@ class LogMatchingTest {
     }
 
     @Test
-    void equalTermsWithOtherCommandsBreakIt() {
+    void equalTermsWithDifferentCommandsAreAViolation() {
         story.step(1, leader(1, log(1).append(1, "x"))).breaks(2, follower(1, log(1).append(1, "y")),
                 List.of("n2", "n1"), "the logs of n2 and n1 both have an entry of term 1 at index 2,"
                         + " but at index 2 n2 has 1:y and n1 has 1:x");
     }
 
     @Test
-    void equalTermsBehindOtherTermsBreakIt() {
+    void equalTermsAfterDifferentTermsAreAViolation() {
         story.step(1, leader(3, log(1, 1, 3))).step(2, follower(3, log(1, 2))).breaks(2, follower(3, log(1, 2, 3)),
                 List.of("n2", "n1"), "the logs of n2 and n1 both have an entry of term 3 at index 3,"
                         + " but at index 2 n2 has 2:c2t2 and n1 has 1:c2t1");
     }
 
     @Test
-    void aChangeInTheMiddleOfALogBreaksIt() {
+    void aChangeInTheMiddleOfALogIsAViolation() {
         PlainLog whole = log(1, 1, 1, 1);
         PlainLog holed = log(1).append(1, "other").append(1, "c3t1").append(1, "c4t1");
         story.step(1, leader(1, whole)).step(2, follower(1, whole)).breaks(2, follower(1, holed),
@@ -58,7 +58,7 @@ class LogMatchingTest {
     }
 
     @Test
-    void whatFollowsOnASnapshotMustFollowOnThatEverywhere() {
+    void entryAfterASnapshotMustHaveOnePredecessorInAllLogs() {
         story.step(1, leader(1, log(1, 1)))
                 .step(2, follower(1, log(1, 1)))
                 .breaks(2, follower(2, new PlainLog(2, 2, log(1, 1).compactTo(1).entries())), List.of("n2", "n1"),
@@ -84,7 +84,7 @@ class LogMatchingTest {
     }
 
     @Test
-    void whatIsLeftAfterCompactionIsCompared() {
+    void entriesLeftAfterCompactionAreCompared() {
         story.step(1, leader(3, log(1, 1, 3, 3).compactTo(1)))
                 .step(2, follower(3, log(1, 2).compactTo(1)))
                 .breaks(2, follower(3, log(1, 2, 3).compactTo(1)), List.of("n2", "n1"),
@@ -93,14 +93,14 @@ class LogMatchingTest {
     }
 
     @Test
-    void whatACrashTookCounts() {
+    void entriesLostInACrashAreRemembered() {
         story.step(1, leader(1, log(1).append(1, "lost"))).crash(1).step(1, follower(1, log(1)))
                 .breaks(2, leader(1, log(1).append(1, "other")), List.of("n2", "n1"),
                         "n2 has 1:other at index 2, where n1 had 1:lost before: term 1 has one entry there");
     }
 
     @Test
-    void whatWasCutOffCountsThoughTheEntriesNeverStandAtOnce() {
+    void truncatedEntriesAreRemembered() {
         story.step(1, follower(2, log(1, 2))).step(1, follower(3, log(1, 3)))
                 .step(2, follower(3, log(1, 3)))
                 .breaks(3, follower(2, log(1).append(2, "other")), List.of("n3", "n1"),
@@ -108,14 +108,14 @@ class LogMatchingTest {
     }
 
     @Test
-    void whatWasCompactedCounts() {
+    void compactedEntriesAreRemembered() {
         story.step(1, leader(1, log(1, 1))).step(1, leader(1, log(1, 1).compactTo(2)))
                 .breaks(2, follower(1, log(1).append(1, "other")), List.of("n2", "n1"),
                         "n2 has 1:other at index 2, where n1 had 1:c2t1 before: term 1 has one entry there");
     }
 
     @Test
-    void whatAnEntryStoodBehindCounts() {
+    void predecessorOfAnEntryIsRemembered() {
         story.step(1, leader(3, log(1, 1, 3))).step(1, follower(4, log(1, 1, 4)))
                 .step(2, follower(3, log(1, 2)))
                 .breaks(2, follower(3, log(1, 2, 3)), List.of("n2", "n1"),
@@ -124,20 +124,20 @@ class LogMatchingTest {
     }
 
     @Test
-    void whoSawOnlyTheEntryKnowsNotWhatItStoodBehind() {
+    void entrySeenAloneHasAnUnknownPredecessor() {
         PlainLog unknown = new PlainLog(3, List.of(new PlainLog.Entry(3, "c3t3")));
         story.step(1, leader(3, unknown)).crash(1).step(2, follower(3, log(1, 2, 3))).step(3, follower(3, unknown));
     }
 
     @Test
-    void aSnapshotTellsWhatTheEntryStoodBehind() {
+    void snapshotRevealsThePredecessorOfAnEntry() {
         story.step(1, leader(3, log(1, 1, 3).compactTo(2))).crash(1)
                 .breaks(2, follower(3, log(1, 2, 3)), List.of("n2", "n1"), "n2 has 3:c3t3 behind an entry of term 2"
                         + " at index 3, where n1 had one behind an entry of term 1 before: term 3 has one entry there");
     }
 
     @Test
-    void aNodesOwnPastIsLeftToLeaderAppendOnly() {
+    void logIsNotComparedWithItsOwnHistory() {
         PlainLog other = log(1).append(1, "other");
         story.step(1, leader(1, log(1, 1))).step(1, leader(1, other)).step(2, follower(1, log(1)))
                 .breaks(2, follower(1, other), List.of("n2", "n1"),
@@ -152,7 +152,7 @@ class LogMatchingTest {
     }
 
     @Test
-    void logsThatBeginFarBehindAreTakenDownAsWell() {
+    void logsThatStartAtAHighIndexAreRecorded() {
         PlainLog far = new PlainLog(1_000_000_007, List.of(new PlainLog.Entry(5, "a")));
         PlainLog before = new PlainLog(1_000_000_000, List.of(new PlainLog.Entry(4, "b")));
         story.step(1, follower(5, far)).step(2, follower(5, before)).step(2, follower(5, far))

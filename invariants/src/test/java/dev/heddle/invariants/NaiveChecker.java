@@ -11,23 +11,23 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The properties of Figure 3 written down literally, over all states of an execution from its first step on. */
+/** A literal implementation of the properties in Figure 3, checked over all states of an execution. */
 final class NaiveChecker {
     private record Seat(int node, long term) {}
 
     private record Commit(long term, Object command, long seenIn) {}
 
-    /** The command of an entry of which only the snapshot that ends with it is known. */
+    /** Stands for the unknown command of a snapshot's last entry. */
     private static final Object ANY = new Object();
 
-    /** The views of all nodes after each step; null where a node is down. */
+    /** The views of all nodes after each step; null for a node that is down. */
     private final List<PlainView[]> history = new ArrayList<>();
 
     void add(NodeView[] views) {
         history.add(Arrays.copyOf(views, views.length, PlainView[].class));
     }
 
-    /** The first step after which the invariant does not hold, counted from 0, or -1. */
+    /** Returns the 0-based index of the first step that violates the invariant, or -1. */
     int firstBreak(String invariant) {
         return switch (invariant) {
             case "election-safety" -> electionSafety();
@@ -79,7 +79,7 @@ final class NaiveChecker {
         return true;
     }
 
-    /** Any two logs of two nodes at any two times. */
+    /** Compares the logs of every pair of nodes at every pair of steps. */
     private int logMatching() {
         List<Set<RaftLog>> ever = new ArrayList<>();
         for (int step = 0; step < history.size(); step++) {
@@ -105,7 +105,7 @@ final class NaiveChecker {
         return true;
     }
 
-    /** Below the last index at which both have an entry of the same term, they have the same entries. */
+    /** Returns true if the logs agree below the last index at which their terms are equal. */
     private static boolean matching(RaftLog a, RaftLog b) {
         long first = Math.max(a.firstIndex(), b.firstIndex());
         if (first <= Math.min(a.lastIndex(), b.lastIndex()) && a.termAt(first) == b.termAt(first)
@@ -164,7 +164,7 @@ final class NaiveChecker {
                         || entry.command() != ANY && !Objects.equals(log.commandAt(i), entry.command()));
     }
 
-    /** The term of the last entry that was compacted, or -1 where none was or it is not known. */
+    /** Returns the term of the last compacted entry, or -1 if there is none or it is unknown. */
     private static long compactedTerm(PlainView view) {
         return view.log().firstIndex() > 1 ? view.log().termBefore() : RaftLog.UNKNOWN_TERM;
     }

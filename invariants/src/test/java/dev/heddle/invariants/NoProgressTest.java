@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a client is owed at the fair end of an execution. */
+/** Tests which commands must be answered by the fair end of an execution. */
 class NoProgressTest {
     private final FakeCluster cluster = new FakeCluster(2);
     private final Monitor monitor = GeneralInvariants.noProgress(answer -> answer.equals("ok")).newMonitor();
@@ -37,7 +37,7 @@ class NoProgressTest {
     }
 
     @Test
-    void nothingIsOwedWhereNothingWasAsked() {
+    void holdsIfNoCommandWasSent() {
         settled();
     }
 
@@ -54,14 +54,14 @@ class NoProgressTest {
     }
 
     @Test
-    void aFaultMayHaveSwallowedTheCommand() {
+    void commandMayGoUnansweredAfterAFault() {
         asked(0, "c1");
         cluster.calm = false;
         settled();
     }
 
     @Test
-    void aSeveredLinkMayKeepEveryCommand() {
+    void commandsMayGoUnansweredIfALinkIsSevered() {
         asked(0, "c0");
         cluster.cut.add("n2 -> n1");
         settled();

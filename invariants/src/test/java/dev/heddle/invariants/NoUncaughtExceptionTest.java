@@ -23,7 +23,7 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
-    void tellsClassAndTopFrameInTheTarget() {
+    void reportsClassAndTopFrameInTheTarget() {
         Violation violation = thrown(at(new IllegalStateException("nextIndex is 5"),
                 "java.util.Objects.requireNonNull", "akka.actor.ActorCell.invoke",
                 "org.apache.pekko.actor.ActorCell.invoke",
@@ -50,7 +50,7 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
-    void aCauseInTheTargetTellsMoreThanItsWrapper() {
+    void causeInTheTargetIsPreferredToItsWrapper() {
         Throwable cause = at(new ArithmeticException("/ by zero"), "app.Server.divide");
         Violation violation = thrown(at(new RuntimeException("wrapped", cause), "akka.actor.ActorCell.create"));
         assertEquals("java.lang.ArithmeticException@app.Server.divide", violation.kind());
@@ -59,26 +59,26 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
-    void withoutFramesTheClassTells() {
+    void usesTheClassIfThereAreNoFrames() {
         assertEquals("java.lang.Error", thrown(at(new Error(), "akka.actor.ActorCell.invoke")).kind());
     }
 
     /** The engine is called by the command line, a test or a main method. */
     @Test
-    void framesBelowTheEngineAreNotTheApplications() {
+    void framesBelowTheEngineAreIgnored() {
         assertEquals("java.lang.Error", thrown(at(new Error(), "java.lang.Integer.parseInt",
                 "akka.actor.ActorCell.invoke", "dev.heddle.harness.world.World.apply", "dev.heddle.cli.Replay.once",
                 "com.example.ShopTest.main")).kind());
     }
 
     @Test
-    void whoeverInitializesALibraryDoesNotTell() {
+    void callerThatInitializesALibraryIsIgnored() {
         assertEquals("java.lang.Error",
                 thrown(at(new Error(), "scala.util.Shared.<clinit>", "app.Server.first")).kind());
     }
 
     @Test
-    void theLastCauseTellsIfNoneHasAFrameInTheApplication() {
+    void usesTheRootCauseIfThereIsNoApplicationFrame() {
         Throwable cause = at(new NumberFormatException("two"), "java.lang.Integer.parseInt");
         Violation violation = thrown(at(new CompletionException(cause), "java.util.concurrent.CompletableFuture.get"));
         assertEquals("java.lang.NumberFormatException", violation.kind());
@@ -96,7 +96,7 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
-    void suppressedExceptionsDoNotTell() {
+    void suppressedExceptionsAreIgnored() {
         Throwable thrown = at(new Error(), "akka.actor.ActorCell.invoke");
         thrown.addSuppressed(at(new ArithmeticException(), "app.Server.close"));
         assertEquals("java.lang.Error", thrown(thrown).kind());
@@ -112,7 +112,7 @@ class NoUncaughtExceptionTest {
      * The JVM throws one error for the first use of a class whose initializer fails, and another for each later use.
      */
     @Test
-    void eachUseOfAClassThatCannotBeInitializedIsTheSame() {
+    void failedClassInitializationGivesOneViolationForAllUses() {
         Throwable later = at(new NoClassDefFoundError("Could not initialize class app.Settings"), "app.Server.on");
         later.initCause(new ExceptionInInitializerError("Exception java.lang.ArithmeticException"));
         assertTrue(thrown(later).sameShape(thrown(at(new ExceptionInInitializerError("x"), "app.Server.on"))));
@@ -125,9 +125,9 @@ class NoUncaughtExceptionTest {
                 + " by zero in app.Server.on", thrown(first).detail());
     }
 
-    /** As the JVM throws from hot code. */
+    /** The JVM omits stack traces from exceptions thrown in hot code. */
     @Test
-    void withoutAStackItIsTheSameAsOneOfItsClassFromAnywhere() {
+    void exceptionWithoutAStackMatchesAnyOfItsClass() {
         Violation bare = thrown(at(new NullPointerException()));
         Violation whole = thrown(at(new NullPointerException(), "app.Server.on"));
         Violation other = thrown(at(new ArithmeticException(), "app.Server.on"));
@@ -139,7 +139,7 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
-    void howDeepAnEndlessRecursionWasDoesNotTell() {
+    void stackOverflowDepthIsIgnored() {
         assertEquals("java.lang.StackOverflowError", thrown(at(new StackOverflowError(), "app.Server.deeper")).kind());
     }
 

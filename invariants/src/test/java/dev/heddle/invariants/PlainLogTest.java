@@ -20,7 +20,7 @@ class PlainLogTest {
     }
 
     @Test
-    void commonPrefixIsThatOfWhatBothHold() {
+    void commonPrefixComparesEntriesPresentInBothLogs() {
         assertEquals(0, log().commonPrefix(log(1)));
         assertEquals(2, log(1, 1, 2).commonPrefix(log(1, 1, 3)));
         assertEquals(2, log(1, 1).commonPrefix(log(1, 1, 3)));

@@ -21,12 +21,12 @@ public record PlainView(
         Set<String> members,
         Object stateMachine) implements RaftView {
 
-    /** Returns a server that does not lead and has committed nothing. */
+    /** Returns a follower that has committed nothing. */
     public static PlainView follower(long term, RaftLog log) {
         return new PlainView(term, null, false, 0, 0, log, "1", null, null);
     }
 
-    /** Returns a server that leads and has committed nothing. */
+    /** Returns a leader that has committed nothing. */
     public static PlainView leader(long term, RaftLog log) {
         return new PlainView(term, null, true, 0, 0, log, "1", null, null);
     }
@@ -36,7 +36,6 @@ public record PlainView(
         return new PlainView(term, votedFor, leader, index, index, log, incarnation, members, stateMachine);
     }
 
-    /** Returns a copy with another log. */
     public PlainView withLog(RaftLog other) {
         return new PlainView(
                 term, votedFor, leader, commitIndex, lastApplied, other, incarnation, members, stateMachine);
@@ -47,19 +46,16 @@ public record PlainView(
         return new PlainView(term, votedFor, leader, commitIndex, lastApplied, log, other, members, stateMachine);
     }
 
-    /** Returns a copy with another vote. */
     public PlainView withVotedFor(String candidate) {
         return new PlainView(
                 term, candidate, leader, commitIndex, lastApplied, log, incarnation, members, stateMachine);
     }
 
-    /** Returns a copy with another membership. */
     public PlainView withMembers(Set<String> others) {
         return new PlainView(
                 term, votedFor, leader, commitIndex, lastApplied, log, incarnation, others, stateMachine);
     }
 
-    /** Returns a copy with other contents of its state machine. */
     public PlainView withStateMachine(Object contents) {
         return new PlainView(term, votedFor, leader, commitIndex, lastApplied, log, incarnation, members, contents);
     }

@@ -9,12 +9,11 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A small Raft (Figure 2, §7) with a random network that loses, doubles and reorders, and servers
- * that crash, lose what they had not synced, recover and compact: right histories, and wrong ones
- * by defects.
+ * A small Raft (Figure 2, §7) that generates correct histories, or incorrect ones if a defect is enabled. The network
+ * drops, duplicates and reorders messages. Servers crash, lose unsynced data, recover and compact.
  *
- * <p>A leader sends entries before they are on its own disk and does not count itself until they are
- * (thesis §10.2.1), so that a crash takes the end of its log.
+ * <p>A leader sends entries before it syncs them, and counts itself only afterwards (thesis §10.2.1), so a crash can
+ * lose the tail of its log.
  */
 final class RaftModel {
     enum Defect {
@@ -59,14 +58,14 @@ final class RaftModel {
     private final Defect defect;
     private final Server[] servers;
     private final List<Message> network = new ArrayList<>();
-    /** Chances in a hundred, drawn for each execution: some have no crashes, some no snapshots. */
+    /** Probabilities in percent, drawn per execution. Some executions have no crashes or no snapshots. */
     private final int deliveries;
     private final int crashes;
     private final int campaigns;
     private final int compactions;
     private final int losses;
     private int commands;
-    /** What leaders told clients: that what they have just committed is. */
+    /** The commit acknowledgements that leaders sent to clients. */
     final List<ClientEvent> told = new ArrayList<>();
 
     RaftModel(int nodes, RandomGenerator random, Defect defect) {
@@ -84,7 +83,7 @@ final class RaftModel {
         }
     }
 
-    /** Lets one server take a random step and returns which. */
+    /** Runs a random step on one server and returns its index. */
     int step() {
         int node = random.nextInt(servers.length);
         if (random.nextInt(100) < deliveries && !network.isEmpty()) {
@@ -325,7 +324,7 @@ final class RaftModel {
         }
     }
 
-    /** The state of a server, as a new instance each time; null while it is down. */
+    /** Returns a new view of the server, or null if it is down. */
     PlainView view(int node) {
         Server server = servers[node];
         String vote = server.votedFor < 0 ? null : "n" + (server.votedFor + 1);

@@ -2,13 +2,13 @@ package dev.heddle.invariants;
 
 import java.util.random.RandomGenerator;
 
-/** Servers whose states change at random, most often as a Raft's might. */
+/** Servers whose states change at random, mostly in ways that Raft allows. */
 final class RandomStates {
     private final RandomGenerator random;
     private final PlainView[] views;
-    /** The last state of each server that was not down. */
+    /** The last state of each server while it was up. */
     private final PlainView[] last;
-    /** The chance in a hundred of a change that no Raft makes. */
+    /** The probability, in percent, of a change that Raft does not allow. */
     private final int wildness;
 
     RandomStates(int nodes, RandomGenerator random) {
@@ -26,7 +26,7 @@ final class RandomStates {
         return views[node];
     }
 
-    /** Changes the state of one server and returns which. */
+    /** Changes the state of one server and returns its index. */
     int step() {
         int node = random.nextInt(views.length);
         PlainView view = views[node];

@@ -12,21 +12,21 @@ class StateMachineSafetyTest {
     private final Story story = new Story(RaftInvariants.stateMachineSafety());
 
     @Test
-    void serversCommitTheSame() {
+    void equalCommittedEntriesPass() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(2))
                 .step(2, follower(1, log(1)).withCommitIndex(1))
                 .step(2, follower(1, log(1, 1)).withCommitIndex(2)).idle();
     }
 
     @Test
-    void whatIsNotCommittedMayDiffer() {
+    void uncommittedEntriesMayDiffer() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(1))
                 .step(2, leader(2, log(1, 2)).withCommitIndex(2))
                 .step(1, follower(2, log(1, 2)).withCommitIndex(2));
     }
 
     @Test
-    void stateMachinesThatAppliedTheSameHoldTheSame() {
+    void equalAppliedEntriesGiveEqualStates() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(1).withStateMachine("[a]"))
                 .step(2, follower(1, log(1, 1)).withCommitIndex(2).withStateMachine("[a, b]"))
                 .step(1, leader(1, log(1, 1)).withCommitIndex(2).withStateMachine("[a, b]"))
@@ -35,7 +35,7 @@ class StateMachineSafetyTest {
     }
 
     @Test
-    void aSnapshotWithOtherContentsBreaksIt() {
+    void aSnapshotWithOtherContentsIsAViolation() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(2).withStateMachine("[a, b]"))
                 .breaks(3, follower(1, log(1, 1).compactTo(2)).withCommitIndex(2).withStateMachine("[a]"),
                         List.of("n1", "n3"),
@@ -43,14 +43,14 @@ class StateMachineSafetyTest {
     }
 
     @Test
-    void aRestartedServerThatAppliesTwiceBreaksIt() {
+    void aRestartedServerThatAppliesTwiceIsAViolation() {
         story.step(1, leader(1, log(1)).withCommitIndex(1).withStateMachine("[a]"))
                 .breaks(1, follower(1, log(1)).withCommitIndex(1).withIncarnation("2").withStateMachine("[a, a]"),
                         List.of("n1"), "n1 and n1 hold different states after applying up to index 1: [a] and [a, a]");
     }
 
     @Test
-    void whatASnapshotDoesNotTellALaterCommitDoes() {
+    void laterCommitRevealsTheCommandOfASnapshotEntry() {
         story.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
                 .step(2, follower(1, log().append(1, "x")).withCommitIndex(1))
                 .breaks(3, follower(1, log().append(1, "y")).withCommitIndex(1), List.of("n1", "n3"),
@@ -58,7 +58,7 @@ class StateMachineSafetyTest {
     }
 
     @Test
-    void aSnapshotThatEndsInAnotherTermBreaksIt() {
+    void aSnapshotThatEndsInAnotherTermIsAViolation() {
         story.step(1, leader(2, log(1, 2)).withCommitIndex(2))
                 .step(2, follower(2, new PlainLog(3, 2, List.of())).withCommitIndex(2))
                 .step(3, follower(2, log(1, 1).compactTo(1)).withCommitIndex(1))
@@ -67,35 +67,35 @@ class StateMachineSafetyTest {
     }
 
     @Test
-    void anotherTermBreaksIt() {
+    void anotherTermIsAViolation() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(2))
                 .breaks(2, leader(2, log(1, 2)).withCommitIndex(2), List.of("n1", "n2"),
                         "n1 committed 1:c2t1 at index 2, n2 committed 2:c2t2 there");
     }
 
     @Test
-    void anotherCommandBreaksIt() {
+    void anotherCommandIsAViolation() {
         story.step(1, leader(1, log().append(1, "x")).withCommitIndex(1))
                 .breaks(2, follower(1, log().append(1, "y")).withCommitIndex(1), List.of("n1", "n2"),
                         "n1 committed 1:x at index 1, n2 committed 1:y there");
     }
 
     @Test
-    void whatWasAppliedCountsAsCommitted() {
+    void appliedEntriesCountAsCommitted() {
         story.step(1, leader(1, log(1)).withCommitIndex(1))
                 .breaks(2, new PlainView(2, "n2", false, 0, 1, log(2), "1", null, null), List.of("n1", "n2"),
                         "n1 committed 1:c1t1 at index 1, n2 committed 2:c1t2 there");
     }
 
     @Test
-    void aServerThatReplacesWhatItCommittedBreaksIt() {
+    void aServerThatReplacesWhatItCommittedIsAViolation() {
         story.step(1, leader(1, log(1, 1)).withCommitIndex(2))
                 .breaks(1, follower(2, log(1, 2)).withCommitIndex(2), List.of("n1"),
                         "n1 committed 1:c2t1 at index 2, n1 now committed 2:c2t2 there");
     }
 
     @Test
-    void itsHistoryOutlivesTheServers() {
+    void historySurvivesServerCrashes() {
         story.step(1, leader(1, log(1)).withCommitIndex(1)).crash(1).crash(2)
                 .step(1, follower(1, log(1)))
                 .step(1, follower(1, log(1)).withCommitIndex(1))
@@ -124,9 +124,9 @@ class StateMachineSafetyTest {
         story.step(1, leader(1, log(1)).withCommitIndex(3)).step(2, leader(2, log(1, 2)).withCommitIndex(2));
     }
 
-    /** A follower with a conflicting end, of which the leader has verified only the first entry (Figure 2, rule 5). */
+    /** The follower has a conflicting tail, and the leader has verified only the first entry (Figure 2, rule 5). */
     @Test
-    void committingBeyondWhatTheLeaderVerifiedBreaksIt() {
+    void committingBeyondWhatTheLeaderVerifiedIsAViolation() {
         story.step(1, leader(3, log(1, 3)).withCommitIndex(2))
                 .step(2, follower(3, log(1, 2)).withCommitIndex(1))
                 .breaks(2, follower(3, log(1, 2)).withCommitIndex(2), List.of("n1", "n2"),
@@ -134,7 +134,7 @@ class StateMachineSafetyTest {
     }
 
     @Test
-    void whatASnapshotEndsWithIsComparedWithWhatIsCommittedLater() {
+    void lastSnapshotEntryIsComparedWithLaterCommits() {
         story.step(1, follower(1, log(1, 1).compactTo(2)).withCommitIndex(2))
                 .step(2, follower(1, log(1, 1)).withCommitIndex(2))
                 .breaks(3, follower(2, log(1, 2)).withCommitIndex(2), List.of("n1", "n3"),

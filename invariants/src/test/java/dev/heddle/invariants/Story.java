@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** One execution under the eyes of one monitor, told step by step; nodes are numbered from 1. */
+/** A scripted execution that one monitor checks step by step. Nodes are numbered from 1. */
 final class Story {
     private final FakeCluster cluster = new FakeCluster(4);
     private final Invariant invariant;
@@ -22,7 +22,7 @@ final class Story {
         monitor = invariant.newMonitor();
     }
 
-    /** A log whose entries have these terms and whose commands tell index and term. */
+    /** Returns a log with the given terms. Each command encodes its index and term. */
     static PlainLog log(long... terms) {
         PlainLog log = PlainLog.empty();
         for (long term : terms) {
@@ -31,14 +31,14 @@ final class Story {
         return log;
     }
 
-    /** The node's state becomes this; the invariant holds. */
+    /** Sets the node's state and asserts that the invariant holds. */
     Story step(int node, NodeView view) {
         Violation violation = apply(node, view);
         assertNull(violation, () -> "false alarm: " + violation.detail());
         return this;
     }
 
-    /** The node has answered a client; the monitor learns of it with the next step. */
+    /** Records a response to a client, which the monitor sees in the next step. */
     Story tells(int node, String answer) {
         cluster.clients.add(new ClientEvent.Answered(0, "c1", node - 1, answer));
         return this;
@@ -48,13 +48,13 @@ final class Story {
         return step(node, null);
     }
 
-    /** A step in which no node acts. */
+    /** Runs a step in which no node acts. */
     Story idle() {
         assertNull(monitor.afterStep(cluster, -1));
         return this;
     }
 
-    /** The node's state becomes this, which breaks the invariant; names of the nodes and kind as given. */
+    /** Sets the node's state and asserts that the given violation occurs. */
     void breaks(int node, NodeView view, List<String> nodes, String detail) {
         Violation violation = apply(node, view);
         assertNotNull(violation, "missed");

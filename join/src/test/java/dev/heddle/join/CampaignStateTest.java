@@ -60,7 +60,7 @@ class CampaignStateTest {
     }
 
     @Test
-    void textIsReadAgain() {
+    void textRoundTrips() {
         CampaignState state = TWO_BLOCKS.found("one two", 12, false);
         assertEquals(state, CampaignState.parse(state.text()));
     }

@@ -41,7 +41,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Several members in one JVM. An execution does nothing but report a find if its number is one of the given ones. */
+/** Runs several members in one JVM. Executions are stubs that report a find at given execution numbers. */
 class JoinedCampaignTest {
     private final List<String> notes = new CopyOnWriteArrayList<>();
     private final List<JoinedCampaign> members = new ArrayList<>();
@@ -88,7 +88,7 @@ class JoinedCampaignTest {
         return new Find(execution, new Outcome.Violated(violation), new Schedule(Header.of("x", 1, 1), List.of()));
     }
 
-    /** Returns a member's work, whose result is all its finds. It vanishes instead of running a certain execution. */
+    /** Returns a task that runs a member and returns its finds. The member vanishes at a given execution. */
     private static Callable<SortedSet<Long>> work(
             JoinedCampaign member, CampaignOptions options, Set<Long> violating, long vanishesAt) {
         return () -> {
@@ -191,7 +191,7 @@ class JoinedCampaignTest {
 
         @Override
         public void close() {
-            // It holds nothing.
+            // There is nothing to release.
         }
     }
 
@@ -202,7 +202,7 @@ class JoinedCampaignTest {
         assertTrue(refused.getMessage().contains("--seed is '2' here and '1' in another one"), refused::getMessage);
     }
 
-    /** As after a crash of all processes that had the state. */
+    /** Simulates a crash of all processes that held the state. */
     @Test
     void lostStateIsReplaced() throws Exception {
         JoinedCampaign member = join();

@@ -2,7 +2,7 @@ package dev.heddle.trial;
 
 import akka.actor.AbstractActor;
 
-/** Is filled drop by drop, and holds three. */
+/** An actor that is filled drop by drop and holds three drops. */
 final class Glass extends AbstractActor {
     static final int HOLDS = 3;
 

@@ -16,7 +16,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** What a test with the annotation says in each case that there is. */
+/** Tests each possible result of a {@code @HeddleTest} method. */
 class HeddleTestTest {
 
     static class Holds {
@@ -106,7 +106,7 @@ class HeddleTestTest {
         }
     }
 
-    /** What became of one case. */
+    /** The result of one test case. */
     private record Said(String name, TestExecutionResult.Status status, String message) {}
 
     private static List<Said> run(Class<?> type, Map<String, String> parameters) {
@@ -137,13 +137,13 @@ class HeddleTestTest {
     }
 
     @Test
-    void whatHoldsPasses() {
+    void passesIfInvariantsHold() {
         assertEquals(List.of(new Said("fuzz seed 1, 50 executions", TestExecutionResult.Status.SUCCESSFUL, "")),
                 run(Holds.class));
     }
 
     @Test
-    void aViolationFailsWithItsShortestTraceAndWhatToDoWhateverTheNumberOfWorkers() throws IOException {
+    void violationFailsWithMinimizedTraceAndAdviceForAnyWorkerCount() throws IOException {
         Path folder = Path.of("target/heddle/" + Breaks.class.getName() + ".neverSpills");
         Said said = only(run(Breaks.class));
         assertHas(said, TestExecutionResult.Status.FAILED,
@@ -164,9 +164,9 @@ class HeddleTestTest {
                 TestExecutionResult.Status.FAILED, "never-spills violated by glass", "minimized.schedule is replayed");
     }
 
-    /** A schedule of the name that the find would have is another one's, and then the find itself is kept. */
+    /** The find's file name is taken by another schedule, which must not be overwritten. */
     @Test
-    void whatWasKeptStays() throws IOException {
+    void savedSchedulesAreNotOverwritten() throws IOException {
         Path corpus = Files.createDirectories(Path.of("target/taken"));
         Path second = corpus.resolve("GlassScenario-never-spills-1-2.schedule");
         Files.deleteIfExists(second);
@@ -189,7 +189,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void aBugBringsItsOptionsAlong() throws IOException {
+    void bugSetsItsOptions() throws IOException {
         assertHas(only(run(Hurries.class)), TestExecutionResult.Status.FAILED, "never-spills violated by glass");
         assertTrue(Files.readString(Path.of("target/heddle/" + Hurries.class.getName() + ".neverSpills/found.schedule"))
                 .contains("target-options: careless"));
@@ -211,7 +211,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void propertiesTakeThePlaceOfTheAnnotation() {
+    void propertiesOverrideTheAnnotation() {
         Map<String, String> parameters = Map.of("heddle.seed", "7", "heddle.executions", "2", "heddle.time", "5m");
         assertHas(only(run(Holds.class, parameters)), TestExecutionResult.Status.SUCCESSFUL);
         assertEquals("fuzz seed 7, 2 executions, 5m", only(run(Holds.class, parameters)).name());
@@ -219,7 +219,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void aKeptScheduleIsACaseOfItsOwnAndComesFirst() {
+    void savedScheduleRunsFirstAsASeparateCase() {
         List<Said> all = run(Kept.class);
         assertEquals(2, all.size());
         assertEquals("spills-again.schedule", all.get(0).name());
@@ -231,14 +231,14 @@ class HeddleTestTest {
     }
 
     @Test
-    void aScheduleWhoseBugIsMendedPasses() {
+    void scheduleOfAFixedBugPasses() {
         List<Said> all = run(Mended.class);
         assertEquals("mended.schedule", all.get(0).name());
         assertHas(all.get(0), TestExecutionResult.Status.SUCCESSFUL);
     }
 
     @Test
-    void schedulesOfOneNameAreToldApart() throws IOException {
+    void equallyNamedSchedulesAreDistinguished() throws IOException {
         for (String folder : List.of("x", "y")) {
             Path nested = Files.createDirectories(Path.of("target/nested", folder));
             Files.copy(Path.of("src/test/corpora/mended/mended.schedule"), nested.resolve("mended.schedule"),
@@ -249,7 +249,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void aScheduleThatCannotBeFollowedSaysWhatToDo() {
+    void divergingScheduleSuggestsAFix() {
         List<Said> all = run(Stale.class);
         assertEquals(List.of("no-violation.schedule", "still-breaks.schedule", "violation.schedule",
                         "fuzz seed 1, 1 execution"),
@@ -268,7 +268,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void aBrokenScenarioSaysItself() {
+    void brokenScenarioFailsWithItsCause() {
         assertHas(only(run(Broken.class)), TestExecutionResult.Status.FAILED,
                 "GlassScenario.glass threw ", "there is no water");
         assertHas(only(run(Misspelt.class)), TestExecutionResult.Status.FAILED,
@@ -276,7 +276,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void aTestThatCannotBeUnderstoodFailsAsAWhole() {
+    void misconfiguredTestFailsAsAWhole() {
         for (Map.Entry<String, Class<?>> test : Map.of("soon", Timed.class, "0s", Timeless.class).entrySet()) {
             List<String> messages = EngineTestKit.engine("junit-jupiter").selectors(selectClass(test.getValue()))
                     .execute().containerEvents().failed().stream().map(event -> said(event).message()).toList();
@@ -292,7 +292,7 @@ class HeddleTestTest {
     }
 
     @Test
-    void theBodyRunsOnceTheCaseHeld() {
+    void bodyRunsAfterTheCasePasses() {
         assertHas(only(run(BodyThrows.class)), TestExecutionResult.Status.FAILED, "the body ran");
     }
 }

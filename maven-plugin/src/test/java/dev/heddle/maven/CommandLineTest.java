@@ -11,7 +11,7 @@ class CommandLineTest {
             "  at X");
 
     @Test
-    void anErrorOfTheJsonIsNotLoggedToo() {
+    void errorInTheJsonIsNotAlsoLogged() {
         assertEquals(LINES.subList(0, 2), CommandLine.unreported(LINES, "unknown bug 'x'"));
     }
 

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The plugin knows the options and the JSON of the command line, and of its classes only those of the engine. */
+/** The plugin uses the command line through its options and JSON, and depends only on the engine's classes. */
 class DependencyTest {
     @Test
     void thePluginDependsOnMavenTheEngineAndAReaderOfJsonOnly() {

@@ -17,7 +17,7 @@ class FailureFileTest {
     private Path folder;
 
     @Test
-    void aLaterExecutionOfTheSameBuildForgetsNothing() throws IOException {
+    void failuresAccumulateWithinABuild() throws IOException {
         Map<Object, Object> build = new HashMap<>();
         FailureFile.in(folder, build).add(List.of("one", "two"));
         FailureFile.in(folder, build).add(List.of());
@@ -26,7 +26,7 @@ class FailureFileTest {
     }
 
     @Test
-    void theNextBuildBeginsAnew() throws IOException {
+    void nextBuildStartsWithoutFailures() throws IOException {
         FailureFile.in(folder.resolve("reports"), new HashMap<>()).add(List.of("one"));
         Map<Object, Object> next = new HashMap<>();
         FailureFile.in(folder.resolve("reports"), next).add(List.of());
@@ -37,7 +37,7 @@ class FailureFileTest {
     }
 
     @Test
-    void whereNothingWasFuzzedNothingIsWrong() throws IOException {
+    void hasNoFailuresIfNothingWasFuzzed() throws IOException {
         assertEquals(List.of(), FailureFile.in(folder.resolve("none"), new HashMap<>()).lines());
     }
 }

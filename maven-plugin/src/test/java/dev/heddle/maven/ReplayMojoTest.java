@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Schedules of one name in several folders have files of their own. */
+/** Equally named schedules in different folders get separate output files. */
 class ReplayMojoTest {
     private static final Path PROJECT = Path.of("project").toAbsolutePath();
     private static final Path CORPUS = PROJECT.resolve("src/test/heddle");
@@ -17,13 +17,13 @@ class ReplayMojoTest {
     }
 
     @Test
-    void inTheCorpusAScheduleIsCalledByItsPathThere() {
+    void corpusScheduleIsNamedByItsRelativePath() {
         assertEquals(CORPUS, folder("src/test/heddle/x/a.schedule"));
         assertEquals(CORPUS, folder("src/test/heddle/x/a.schedule", "src/test/heddle/x/../y/a.schedule"));
     }
 
     @Test
-    void elsewhereByItsPathFromTheFolderThatHoldsAll() {
+    void otherSchedulesAreNamedRelativeToTheirCommonFolder() {
         assertEquals(PROJECT.resolve("runs/z"), folder("runs/z/a.schedule"));
         assertEquals(PROJECT.resolve("runs"), folder("runs/z/a.schedule", "runs/y/../x/a.schedule"));
         assertEquals(PROJECT, folder("runs/z/a.schedule", "src/test/heddle/a.schedule"));

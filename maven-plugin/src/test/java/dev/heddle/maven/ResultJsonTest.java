@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is absent or null is empty. */
+/** Absent and null fields are read as empty. */
 class ResultJsonTest {
     @Test
     void fieldsAreReadByName() throws IOException {

@@ -12,7 +12,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
-/** Reports are well-formed whatever messages hold. */
+/** Reports are well-formed regardless of message contents. */
 class TestReportTest {
     private static final String HOSTILE = "a <b> & \"c\" \u0000 \ud800 | ]]>\n\tend";
 
@@ -23,7 +23,7 @@ class TestReportTest {
             new Case("stale", 0, Ending.SKIPPED, "old", "")));
 
     @Test
-    void theXmlIsWhatCiReads() throws Exception {
+    void writesXmlInTheFormatThatCiReads() throws Exception {
         Element suite = DocumentBuilderFactory.newInstance().newDocumentBuilder()
                 .parse(new ByteArrayInputStream(REPORT.xml().getBytes(StandardCharsets.UTF_8)))
                 .getDocumentElement();

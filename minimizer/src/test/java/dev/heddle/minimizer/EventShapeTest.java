@@ -26,7 +26,7 @@ class EventShapeTest {
     }
 
     @Test
-    void namesAreReplacedInTextsAsWhole() {
+    void onlyWholeNamesAreReplacedInTexts() {
         assertEquals(
                 event("deliver n2 -> n1/w Vote{for=n2, of=n10 n1x an1} #3"),
                 EventShape.renaming(Map.of("n1", "n2", "n2", "n1"))

@@ -67,7 +67,7 @@ class ExplorationTest {
     }
 
     @Test
-    void aChangeThatIsNoGainCountsIfTheDescentFromItIs() {
+    void mutationIsAcceptedIfItsDescentImproves() {
         Pass descent = new Proposing(current -> current.equals(List.of(4, 5, 6)) ? List.of(new int[] {4}) : List.of());
         Mutation mutation = changing(current -> current.size() == 3 ? new int[] {4, 5, 6} : unchanged(current));
 
@@ -76,7 +76,7 @@ class ExplorationTest {
     }
 
     @Test
-    void itGoesOnForAsLongAsItFindsSomethingShorter() {
+    void continuesWhileItFindsShorterExecutions() {
         int[] changes = {0};
         Mutation slow = changing(current -> {
             boolean shorter = changes[0]++ % 200 == 0 && current.size() > 20;
@@ -87,7 +87,7 @@ class ExplorationTest {
     }
 
     @Test
-    void itEndsAfterSoManyReplaysWithoutGain() {
+    void stopsAfterALimitOfReplaysWithoutGain() {
         int[] next = {100};
         Mutation endless = changing(current -> IntStream.range(0, 25).map(i -> next[0]++).toArray());
 

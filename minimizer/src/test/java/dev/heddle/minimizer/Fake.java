@@ -26,7 +26,7 @@ public final class Fake implements Experiment {
         this.random = random;
     }
 
-    /** A schedule of commands with these numbers, all to n1. */
+    /** Returns a schedule that sends commands with the given numbers to n1. */
     public static Schedule commands(int... numbers) {
         return new Schedule(
                 Header.of("fake", 1, 7), IntStream.of(numbers).mapToObj(Fake::command).toList());
@@ -36,7 +36,7 @@ public final class Fake implements Experiment {
         return new dev.heddle.harness.fault.Command("c1", "n1", "x" + number);
     }
 
-    /** The numbers of an execution's commands. */
+    /** Returns the numbers of the commands among the events. */
     public static List<Integer> numbers(List<Event> events) {
         List<Integer> numbers = new ArrayList<>();
         events.forEach(e -> numbers.add(Integer.valueOf(EventShape.commandText(e).substring(1))));
@@ -71,6 +71,6 @@ public final class Fake implements Experiment {
 
     @Override
     public void close() {
-        // Nothing is held.
+        // There is nothing to release.
     }
 }

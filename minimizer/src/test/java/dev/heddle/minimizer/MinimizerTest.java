@@ -45,7 +45,7 @@ class MinimizerTest {
     }
 
     @Test
-    void whatAMonotonePredicateNeedsIsLeft() {
+    void keepsOnlyEventsNeededByAMonotonePredicate() {
         Minimized result = minimizer(THREE_AND_SEVENTY, 1).run(first(200));
 
         assertEquals(List.of(3, 70), Fake.numbers(result.execution().events()));
@@ -58,7 +58,7 @@ class MinimizerTest {
     void theNumberOfWorkersDoesNotChangeTheResult() {
         Function<List<Event>, Violation> rough =
                 when(n -> n.stream().mapToInt(i -> i).sum() % 7 == 3 && n.size() % 3 != 1 && n.contains(12));
-        // 0 + … + 45 is 1035, which is 6 modulo 7; without 3, 3.
+        // 0 + … + 45 = 1035, which is 6 modulo 7. Omitting 3 makes the sum 3 modulo 7.
         Schedule start = Fake.commands(IntStream.range(0, 46).filter(i -> i != 3).toArray());
 
         Minimized one = minimizer(rough, 1).run(start);
@@ -88,7 +88,7 @@ class MinimizerTest {
     }
 
     @Test
-    void whatShowsAnotherViolationIsNotTakenButKept() {
+    void candidateWithAnotherViolationIsRecordedButNotAccepted() {
         Function<List<Event>, Violation> both = events -> {
             List<Integer> n = Fake.numbers(events);
             if (!n.contains(3)) {
@@ -105,7 +105,7 @@ class MinimizerTest {
         assertEquals(OTHER, result.others().get(0).violation());
     }
 
-    /** Needs two numbers, or one that only another execution has. */
+    /** A violation that needs either two numbers, or a single number that occurs only in another execution. */
     private static final Function<List<Event>, Violation> PAIR_OR_OTHER = when(n -> n.contains(3) && n.contains(70)
             || n.contains(500));
 
@@ -158,7 +158,7 @@ class MinimizerTest {
     }
 
     @Test
-    void aViolationThatComesAndGoesIsRefused() {
+    void flakyViolationIsRejected() {
         AtomicInteger runs = new AtomicInteger();
         UnreliableException e = assertThrows(
                 UnreliableException.class,
@@ -178,7 +178,7 @@ class MinimizerTest {
     }
 
     @Test
-    void aResultThatIsNotShownAgainIsRefused() {
+    void irreproducibleResultIsRejected() {
         AtomicInteger runs = new AtomicInteger();
         Function<List<Event>, Violation> onceOnly =
                 events -> events.size() == 10 || runs.getAndIncrement() == 0 ? WANTED : null;
@@ -188,7 +188,7 @@ class MinimizerTest {
         assertTrue(e.getMessage().contains("once and not again"), e.getMessage());
     }
 
-    /** An experiment in which much comes by itself without the event 7. */
+    /** An experiment whose executions have a long aftermath unless they contain event 7. */
     private record Busy(Fake fake) implements Experiment {
         @Override
         public Execution run(Candidate candidate) {
@@ -207,7 +207,7 @@ class MinimizerTest {
     }
 
     @Test
-    void aRemovalAfterWhichMoreComesByItselfIsARemovalStill() {
+    void eventKeptToShortenTheAftermathPreventsOneMinimality() {
         Minimized result = new Minimizer(
                         () -> new Busy(new Fake(when(n -> n.contains(3)))), Passes.all(Set.of()),
                         new MinimizerOptions(1, 800, LONG), MinimizerListener.NONE)
@@ -224,7 +224,7 @@ class MinimizerTest {
     }
 
     @Test
-    void aCandidateThatBreaksTheRulesShowsNothing() {
+    void candidateWithUncontrolledBehaviorIsDiscarded() {
         Minimized result = minimizer(events -> {
             if (!Fake.numbers(events).contains(30)) {
                 throw uncontrolled();
@@ -237,7 +237,7 @@ class MinimizerTest {
     }
 
     @Test
-    void uncontrolledBehaviorWhileTheScheduleIsConfirmedIsNoMissingViolation() {
+    void uncontrolledBehaviorWhileConfirmingTheScheduleIsReportedAsSuch() {
         UncontrolledException e = assertThrows(UncontrolledException.class, () -> minimizer(events -> {
             throw uncontrolled();
         }, 1).run(first(3)));
@@ -245,7 +245,7 @@ class MinimizerTest {
     }
 
     @Test
-    void uncontrolledBehaviorWhileTheResultIsConfirmedIsNoMissingViolation() {
+    void uncontrolledBehaviorWhileConfirmingTheResultIsReportedAsSuch() {
         AtomicInteger runs = new AtomicInteger();
         Function<List<Event>, Violation> counted = events -> {
             runs.incrementAndGet();
@@ -264,7 +264,7 @@ class MinimizerTest {
     }
 
     @Test
-    void whenItIsStoppedTheBestSoFarIsTheResult() {
+    void returnsTheBestResultSoFarWhenStopped() {
         AtomicInteger runs = new AtomicInteger();
         Minimizer[] minimizer = new Minimizer[1];
         minimizer[0] = minimizer(events -> {
@@ -283,7 +283,7 @@ class MinimizerTest {
     }
 
     @Test
-    void withoutTimeTheStartIsTheResult() {
+    void returnsTheInputWithoutATimeBudget() {
         Minimized result = new Minimizer(
                         () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, 1),
                         MinimizerListener.NONE)
@@ -295,7 +295,7 @@ class MinimizerTest {
     }
 
     @Test
-    void whereTimeRunsOutDetoursAreCutShortAndNotTheEnd() {
+    void timeLimitShortensExplorationButNotTheFinalPasses() {
         List<Integer> needed = IntStream.range(0, 20).mapToObj(i -> 7 * i).toList();
         AtomicLong clock = new AtomicLong();
         Function<List<Event>, Violation> slow = events -> {
@@ -316,7 +316,7 @@ class MinimizerTest {
     }
 
     @Test
-    void theListenerHearsOfTheBestSoFar() {
+    void listenerReceivesTheBestResultSoFar() {
         Execution[] last = new Execution[1];
         Minimized result = new Minimizer(
                         () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, LONG),
@@ -327,7 +327,7 @@ class MinimizerTest {
     }
 
     @Test
-    void whatAWorkerCannotStandReachesTheCaller() {
+    void workerFailureReachesTheCaller() {
         IllegalStateException own = new IllegalStateException("broken experiment");
         assertSame(own, assertThrows(IllegalStateException.class, () -> minimizer(events -> {
             throw own;
@@ -335,7 +335,7 @@ class MinimizerTest {
     }
 
     @Test
-    void anExperimentThatCannotBeMadeReachesTheCaller() {
+    void failureToCreateAnExperimentReachesTheCaller() {
         Minimizer minimizer = new Minimizer(
                 () -> {
                     throw new IllegalArgumentException("no such target");

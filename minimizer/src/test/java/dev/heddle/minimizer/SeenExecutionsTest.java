@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SeenExecutionsTest {
     private final SeenExecutions seen = new SeenExecutions();
 
-    /** Boots and timers, each run by the node it names. */
+    /** Returns an execution of boots and timers, each run by the node that it names. */
     private static Execution execution(int nodes, String... lines) {
         List<Step> steps = Stream.of(lines).map(line -> new Step(line.split(" ")[1], -1, List.of())).toList();
         return new Execution(
@@ -32,7 +32,7 @@ class SeenExecutionsTest {
     }
 
     @Test
-    void thePlaceOfBootsAndFaultsDoes() {
+    void positionOfBootsAndFaultsMatters() {
         assertTrue(seen.add(execution(2, "boot n1", "boot n2", "fire n1 T #1")));
         assertTrue(seen.add(execution(2, "boot n1", "fire n1 T #1", "boot n2")));
         assertTrue(seen.add(execution(2, "boot n1", "boot n2", "fire n1 T #1", "crash n2")));
@@ -40,7 +40,7 @@ class SeenExecutionsTest {
     }
 
     @Test
-    void theOrderAtOneNodeTheNodesAndTheClusterDo() {
+    void orderWithinANodeAndNodesAndClusterMatter() {
         assertTrue(seen.add(execution(2, "boot n1", "boot n2", "fire n1 T #1", "fire n1 U #1")));
         assertTrue(seen.add(execution(2, "boot n1", "boot n2", "fire n1 U #1", "fire n1 T #1")));
         assertTrue(seen.add(execution(2, "boot n1", "boot n2", "fire n2 T #1", "fire n2 U #1")));

@@ -6,9 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClippingTest {
-    /** Half of such a character is not valid in a file. */
+    /** A lone surrogate cannot be encoded in a file. */
     @Test
-    void aCharacterOfTwoUnitsIsNotDivided() {
+    void surrogatePairIsNotSplit() {
         String text = "x".repeat(19_999) + "\uD83D\uDE00yz";
         assertEquals("x".repeat(19_999) + "… (4 more characters)", Clipping.fitting(List.of(text.length())).of(text));
     }

@@ -26,11 +26,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Nodes that pass things on: what a client brings goes to the next node as {@code Parcel{…}}, and the client is
- * told so. A node that starts sets an alarm, and one that has three parcels breaks the invariant {@code load}.
+ * Nodes that forward each command to the next node as {@code Parcel{…}} and acknowledge it. Each node sets an alarm
+ * when it starts. A node with three parcels violates the invariant {@code load}.
  */
 public record Courier(List<String> nodes) implements Target {
-    /** Nodes {@code n1}, {@code n2}, … */
+    /** Returns a target with the nodes {@code n1}, {@code n2}, … */
     public static Courier of(int nodes) {
         return new Courier(IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList());
     }
@@ -107,7 +107,7 @@ public record Courier(List<String> nodes) implements Target {
 
         @Override
         public void stop(Node node) {
-            // Nothing but its handle is left of it.
+            // There is nothing to stop.
         }
 
         @Override
@@ -128,7 +128,7 @@ public record Courier(List<String> nodes) implements Target {
 
         @Override
         public void close() {
-            // Nothing is held.
+            // There is nothing to release.
         }
     }
 

@@ -52,7 +52,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void aStepFollowsFromWhatItsNodeDidBeforeAndFromWhatWasSent() {
+    void stepDependsOnItsNodesPreviousStepAndOnTheSend() {
         SpaceTime execution = fifo("boot n1", "boot n2", "command c1 -> n1 go", "deliver c1 -> n1 go #1",
                 "deliver n1 -> n2 Parcel{go} #1");
 
@@ -69,7 +69,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void whatANodeSentAndAnsweredAndHowItsStateChangedIsTakenDown() {
+    void recordsSendsResponsesAndStateChanges() {
         SpaceTime execution = fifo("boot n1", "boot n2", "command c1 -> n1 go", "deliver c1 -> n1 go #1",
                 "deliver n1 -> n2 Parcel{go} #1");
 
@@ -89,7 +89,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void aCrashTakesMessagesAndTimersWithItAndWhatIsBackIsToldAgainstWhatWas() {
+    void crashLosesMessagesAndTimersAndRecoveryShowsStateChanges() {
         SpaceTime execution = fifo("boot n1", "boot n2", "command c1 -> n1 go", "deliver c1 -> n1 go #1",
                 "deliver n1 -> n2 Parcel{go} #1", "command c1 -> n1 more", "deliver c1 -> n1 more #1", "crash n2",
                 "recover n2");
@@ -109,7 +109,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void aCutIsNobodysAndLastsUntilItIsHealed() {
+    void cutBelongsToNoNodeAndLastsUntilHealed() {
         SpaceTime execution = fifo("boot n1", "boot n2", "partition n1 | n2", "fire n1 Alarm #1", "heal n2 -> n1",
                 "heal all");
 
@@ -122,7 +122,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void whatTheNetworkDoesToAMessageIsItsFate() {
+    void networkFaultsDetermineTheFateOfAMessage() {
         SpaceTime execution = udp("boot n1", "boot n2", "command c1 -> n1 a", "deliver c1 -> n1 a #1",
                 "duplicate n1 -> n2 Parcel{a} #1", "drop n1 -> n2 Parcel{a} #1", "deliver n1 -> n2 Parcel{a} #2",
                 "command c1 -> n1 b", "deliver c1 -> n1 b #1", "corrupt n1 -> n2 Parcel{b} #1 variant 1",
@@ -141,21 +141,21 @@ class SpaceTimeTest {
     }
 
     @Test
-    void whatAFaultStrikesInItsHandlerWasHandedOver() {
+    void actionWithAHandlerFaultCountsAsDelivered() {
         SpaceTime execution = fifo("boot n1", "throw n1 during fire n1 Alarm #1");
         assertEquals(Fate.DELIVERED, fate(execution, "Alarm"));
         assertEquals("n1", last(execution).lane());
     }
 
     @Test
-    void anExceptionThatLeavesAHandlerIsTakenDown() {
+    void recordsUncaughtExceptions() {
         SpaceTime execution = fifo("boot n1", "command c1 -> n1 burst", "deliver c1 -> n1 burst #1");
         assertEquals(
                 "java.lang.IllegalStateException: burst", last(execution).record().output().uncaught().exception());
     }
 
     @Test
-    void theViolationEndsIt() {
+    void violationEndsTheDiagram() {
         SpaceTime execution = udp("boot n1", "boot n2", "command c1 -> n1 a", "deliver c1 -> n1 a #1",
                 "deliver n1 -> n2 Parcel{a} #1", "command c1 -> n1 b", "deliver c1 -> n1 b #1",
                 "deliver n1 -> n2 Parcel{b} #1", "command c1 -> n1 c", "deliver c1 -> n1 c #1",
@@ -165,7 +165,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void whatFollowsByRuleIsMarked() {
+    void automaticStepsAreMarked() {
         SpaceTime execution = fifo("boot n1", "command c1 -> n1 go", "settle 1s");
         assertTrue(execution.steps().get(2).record().chosen());
         assertTrue(execution.steps().size() > 3);
@@ -173,7 +173,7 @@ class SpaceTimeTest {
     }
 
     @Test
-    void aLongTextIsKeptAsFarAsPeopleReadIt() {
+    void longTextIsTruncated() {
         SpaceTime execution = fifo("boot n1", "command c1 -> n1 " + "x".repeat(90_000),
                 "deliver c1 -> n1 " + "x".repeat(90_000) + " #1");
         String text = execution.clip(SpaceTime.envelope(execution.messages().get(1).delivery()).text());

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a running campaign are its finds so far. */
+/** The files of a running campaign reflect its current finds. */
 class FindFilesTest {
     private static final Header HEADER = Header.of("toy", 4, 7);
 
@@ -34,7 +34,7 @@ class FindFilesTest {
     }
 
     @Test
-    void aLowerFindTakesThePlaceOfAHigherOne() throws IOException {
+    void lowerNumberedFindReplacesAHigherOne() throws IOException {
         FindFiles finds = new FindFiles(RunFiles.below(out.toString(), HEADER, note -> {}));
         Find late = find("sane", 9);
         Find early = find("fair", 3);

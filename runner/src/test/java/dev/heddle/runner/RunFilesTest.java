@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was found is not lost when the folder of runs is. */
+/** Finds are preserved if the runs folder is unavailable. */
 class RunFilesTest {
     @TempDir
     private Path folder;
@@ -29,7 +29,7 @@ class RunFilesTest {
     }
 
     @Test
-    void theTemporaryFolderServesInstead() throws IOException {
+    void fallsBackToTheTemporaryFolder() throws IOException {
         Path out = folder.resolve("runs");
         RunFiles files = files(out);
         blockWithAFile(out);
@@ -42,7 +42,7 @@ class RunFilesTest {
     }
 
     @Test
-    void theTemporaryFolderServesAlsoIfTheRunsFolderIsLostLater() throws IOException {
+    void fallsBackToTheTemporaryFolderIfTheRunsFolderIsLostLater() throws IOException {
         RunFiles files = files(folder);
         Path first = files.saveSchedule("found.schedule", "events");
         Files.delete(first);
@@ -54,7 +54,7 @@ class RunFilesTest {
     }
 
     @Test
-    void failingThatItIsPrinted() throws IOException {
+    void printsTheFileIfNoFolderIsWritable() throws IOException {
         Path out = folder.resolve("runs");
         RunFiles files = files(out);
         blockWithAFile(out);

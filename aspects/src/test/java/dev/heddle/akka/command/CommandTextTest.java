@@ -106,7 +106,7 @@ class CommandTextTest {
     }
 
     @Test
-    void valuesTellTheirClassUnlessItIsDeclared() {
+    void valuesIncludeTheirClassUnlessItIsDeclared() {
         assertText("Numbers[b=1, s=2, l=3, boxed=4, f=5.5, d=1.0E10, c=x, flag=true]",
                 new Numbers((byte) 1, (short) 2, 3, 4L, 5.5f, 1e10, 'x', true));
         assertText("Times[timeout=PT2S, id=00000000-0000-0001-0000-000000000002, price=1.50, delay=\"10 seconds\"]",
@@ -151,7 +151,7 @@ class CommandTextTest {
     }
 
     @Test
-    void referencesToActorsAreTheClients() {
+    void actorReferencesStandForTheClient() {
         assertText("Ask[replyTo=client, typed=client]", new Ask(CLIENT, Adapter.toTyped(CLIENT)));
         assertText("Any[value=client]", new Any(CLIENT));
         assertText("Any[value=akka.actor.typed.ActorRef[client]]", new Any(Adapter.toTyped(CLIENT)));

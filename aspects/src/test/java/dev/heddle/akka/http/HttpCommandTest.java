@@ -12,7 +12,7 @@ class HttpCommandTest {
         "POST :8080/seats [1, 2]; 8080; application/json",
         "POST /seats/7 ann; 0; text/plain"
     })
-    void theBodyDecidesOnItsType(String text, int port, String type) {
+    void contentTypeIsInferredFromTheBody(String text, int port, String type) {
         HttpCommand command = HttpCommand.parse(text);
         assertEquals(port, command.port());
         assertEquals(type, command.request().entity().getContentType().mediaType().toString());

@@ -21,7 +21,7 @@ class TextTest {
     }
 
     @Test
-    void whatIsNoDurationIsRefusedWithWhatIsOne() {
+    void invalidDurationIsRejectedWithAnExample() {
         assertEquals(30_000_000_000L, DurationOption.nanos("--time", "30s"));
         assertEquals("invalid duration 'soon' for --time; write a positive number and a unit: 500ms, 30s, 5m or 1h",
                 assertThrows(UsageException.class, () -> DurationOption.nanos("--time", "soon")).getMessage());

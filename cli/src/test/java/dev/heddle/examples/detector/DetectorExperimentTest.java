@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Command lines that measure nothing. */
+/** Tests invalid arguments. */
 class DetectorExperimentTest {
     @ParameterizedTest
     @CsvSource({

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.examples.detector.Measurement.Quality;
 import org.junit.jupiter.api.Test;
 
-/** What the plots of the failure detector show, in short runs; beside the command line, where Akka is woven. */
+/** Checks the failure detector's plots with short runs. Lives in this module because it needs woven Akka. */
 class MeasurementTest {
     private static final double A_RUN = 0.25;
     private static final Profile ALWAYS_UP = new Profile("always-up", 42, 1e-9, 2);
@@ -44,7 +44,7 @@ class MeasurementTest {
     }
 
     @Test
-    void theSameSeedMeasuresTheSame() {
+    void sameSeedGivesEqualMeasurements() {
         assertEquals(quality(Profile.WAN, "learning", 16), quality(Profile.WAN, "learning", 16));
     }
 }

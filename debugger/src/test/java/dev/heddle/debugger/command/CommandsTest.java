@@ -17,12 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What every command shows and refuses. */
+/** Tests the output and errors of each debugger command. */
 class CommandsTest {
     private final Talk talk = Talk.ofChain();
 
     @Test
-    void aStepShowsItsEventAndWhatCameOfIt() {
+    void stepShowsItsEventAndEffects() {
         talk.say("step 4");
         assertEquals("""
                    5  deliver n1 -> n2 Count{1} #1
@@ -39,7 +39,7 @@ class CommandsTest {
     }
 
     @Test
-    void aNodeThatShowsItselfForTheFirstTimeDoesSoInOneLine() {
+    void initialNodeStateIsShownOnOneLine() {
         assertEquals("""
                    1  boot n1
                       n1 up count=0 notes=0
@@ -48,7 +48,7 @@ class CommandsTest {
     }
 
     @Test
-    void backShowsWhereItIs() {
+    void backShowsTheNewPosition() {
         talk.say("goto 8");
         assertEquals("""
                 after step 6 of 8: fire n2 tick #1
@@ -61,7 +61,7 @@ class CommandsTest {
     }
 
     @Test
-    void pendingIsNumberedByPairAndSaysWhatHasToWait() {
+    void pendingNumbersMessagesByChannelAndMarksBlockedOnes() {
         talk.say("goto 3", "fire n1", "fire n1", "command n3 5", "crash n3");
         assertEquals("""
                 n1 -> n2
@@ -74,7 +74,7 @@ class CommandsTest {
     }
 
     @Test
-    void onUdpWhatIsForANodeThatIsDownWaitsForIt() {
+    void udpMessagesWaitForACrashedNode() {
         Talk udp = new Talk(Counters.upTo(100), "boot n1\nboot n2\nfire n1 tick #1\n", NetworkKind.UDP);
         assertTrue(udp.say("run", "cut n1 -> n2", "pending").contains("   1  Count{1} #1  (waits: cut off)"));
         assertTrue(udp.say("pending").contains("cut: n1 -> n2"));
@@ -83,7 +83,7 @@ class CommandsTest {
     }
 
     @Test
-    void timersThatAreNotDueFirstHaveToWaitWhereTimeIsInOrder() {
+    void laterTimersAreBlockedInOrderedTiming() {
         Header ordered = Header.of("counters", 3, 7).withTiming(Timing.ORDERED);
         Talk inOrder = new Talk(Counters.upTo(100), "boot n1\nboot n2\n", ordered);
         assertEquals("""
@@ -113,15 +113,15 @@ class CommandsTest {
             throw n2 during 1 | throw n2 during deliver n1 -> n2 Count{1} #1
             settle 3s       | settle 3s
             """)
-    void everyLineOfAScheduleIsACommandAndCanBeShort(String line, String event) {
+    void scheduleLinesAreCommandsAndCanBeAbbreviated(String line, String event) {
         talk.say("goto 4", line);
-        // No handler of these takes an exception: then what happened is the delivery.
+        // These handlers do not support injected exceptions, so a throw becomes a plain delivery.
         String happened = event.startsWith("throw") ? "deliver n1 -> n2 Count{1} #1" : event;
         assertEquals(happened, talk.session().timeline().step(5).event().line());
     }
 
     @Test
-    void anAttemptThatComesToNothingIsSaid() {
+    void faultThatDoesNotTriggerIsReported() {
         assertTrue(talk.say("goto 4", "crash n2 during 1 after write 1")
                 .contains("instead of 'crash n2 during deliver n1 -> n2 Count{1} #1 after write 1'"));
     }
@@ -159,7 +159,7 @@ class CommandsTest {
             list some        | write list or list all
             quit now         | unexpected argument 'now'
             """)
-    void whatIsWrongIsSaidWithACure(String line, String refusal) {
+    void errorsSuggestAFix(String line, String refusal) {
         talk.say("goto 4");
         String said = talk.refused(line);
         assertTrue(said.contains(refusal.replace("'x'", line.equals("step 0") ? "'0'" : "'x'")), said);
@@ -209,7 +209,7 @@ class CommandsTest {
     }
 
     @Test
-    void aBreakpointAtWhatHasNotComeUpIsKeptAndSaysSo() {
+    void breakpointOnAnUnseenNameIsKeptWithAWarning() {
         assertEquals("""
                 break 1: Cuont
                 there is no message, timer or task of the kind 'Cuont' yet; did you mean Count?\
@@ -237,7 +237,7 @@ class CommandsTest {
     }
 
     @Test
-    void whyGoesBackToWhatCameFromOutside() {
+    void whyLeadsBackToExternalEvents() {
         assertEquals("""
                    8  run n3 note#1
                       because of step 7: deliver n2 -> n3 Count{2} #1
@@ -261,27 +261,27 @@ class CommandsTest {
     }
 
     @Test
-    void aChangeSaysWhatBecomesOfTheRest() {
+    void editReportsItsEffectOnLaterEvents() {
         assertTrue(talk.say("goto 4", "drop 1").endsWith("the rest of the schedule: 1 of 4 events still happens,"
                 + " 3 cannot, first 'deliver n1 -> n2 Count{1} #1'; at its end, after step 6, no violation"));
         assertEquals("4 events removed", talk.say("forget"));
     }
 
     @Test
-    void fairEndsItByRule() {
+    void fairRunsAFairEnd() {
         assertTrue(talk.say("goto 6", "fair").contains("2 steps followed by rule"), talk.say("where"));
         assertTrue(talk.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (by rule)"));
     }
 
     @Test
-    void bootAloneBootsAll() {
+    void bootWithoutArgumentsBootsAllNodes() {
         Talk nothing = new Talk(Counters.upTo(100), "");
         assertEquals(3, nothing.say("boot").lines().filter(l -> l.contains("  boot n")).count());
         assertTrue(nothing.refused("boot").contains("every node has booted"));
     }
 
     @Test
-    void saveWritesWhatWasDoneAndKeepsWhatIsThere(@TempDir Path folder) throws Exception {
+    void saveWritesTheScheduleWithoutOverwriting(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("kept.schedule");
         talk.say("goto 4", "drop 1");
         assertEquals("saved 5 events in " + file + ", replayed strictly: no violation",
@@ -308,7 +308,7 @@ class CommandsTest {
     }
 
     @Test
-    void theTabKeyOffersWhatFits() {
+    void tabOffersMatchingCompletions() {
         talk.say("goto 4");
         assertTrue(talk.interpreter().completions("").containsAll(List.of("step", "back", "deliver", "crash")));
         assertTrue(talk.interpreter().completions("until ")

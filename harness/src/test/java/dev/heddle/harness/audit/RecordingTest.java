@@ -33,7 +33,7 @@ class RecordingTest {
     }
 
     @Test
-    void aRepeatableTargetIsRecordedAlikeReusedOrFresh() throws IOException {
+    void reusedAndFreshSystemsGiveEqualRecordings() throws IOException {
         ToyTarget target = ToyTarget.of(3, Bug.VOTES_TWICE);
         List<String> once = campaign(target, OPTIONS);
         Verdict verdict = compare(once, campaign(target, OPTIONS.withFreshSystems(true)));

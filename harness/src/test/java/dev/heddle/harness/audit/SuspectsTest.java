@@ -13,38 +13,38 @@ class SuspectsTest {
     }
 
     @Test
-    void linesThatChangedPlacesAreAnOrder() {
+    void swappedLinesSuggestIterationOrder() {
         assertEquals(Suspects.ORDER, Suspects.of("x", "y", List.of("y"), List.of("x")).get(0));
     }
 
     @Test
-    void piecesThatChangedPlacesAreAnOrder() {
+    void swappedTokensSuggestIterationOrder() {
         assertEquals(Suspects.ORDER, likeliest("send peers=[n1, n2]", "send peers=[n2, n1]"));
     }
 
     @Test
-    void longNumbersAreAClock() {
+    void longNumbersSuggestAClock() {
         assertEquals(Suspects.CLOCK, likeliest("at 1700000000123 x", "at 1700000000456 x"));
     }
 
     @Test
-    void hexadecimalsAreAHash() {
+    void hexadecimalsSuggestAHash() {
         assertEquals(Suspects.HASH, likeliest("Foo@1b2c3d4e", "Foo@5f6a7b8c"));
     }
 
     @Test
-    void shortNumbersAreRandom() {
+    void shortNumbersSuggestRandomness() {
         assertEquals(Suspects.RANDOM, likeliest("timeout 17 ms", "timeout 23 ms"));
     }
 
     @Test
-    void aMissingEndIsLeakedState() {
+    void missingEndSuggestsLeakedState() {
         assertEquals(Suspects.STATIC, likeliest(null, "x"));
         assertEquals(Suspects.STATIC, likeliest("x", null));
     }
 
     @Test
-    void thereAreAlwaysSeveralAndNoneTwice() {
+    void alwaysListsSeveralDistinctSuspects() {
         for (String other : List.of("b", "12", "12345678901", "abcdef", "", "a a")) {
             List<String> suspects = Suspects.of("x a y", "x " + other + " y", List.of(), List.of());
             assertTrue(suspects.size() >= 2, other);

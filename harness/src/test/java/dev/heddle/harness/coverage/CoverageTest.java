@@ -34,7 +34,7 @@ class CoverageTest {
     }
 
     @Test
-    void messagesAreCountedByTheModeTheyMeet() {
+    void messagesAreCountedByReceiverMode() {
         step(bench.send("n1", "n2", "hello 1"));
         modes[1] = Mode.BUSY;
         step(bench.send("n1", "n2", "hello 2"));
@@ -46,7 +46,7 @@ class CoverageTest {
     }
 
     @Test
-    void whatNeverHappenedIsSaid() {
+    void uncoveredCasesAreReported() {
         step(bench.send("n1", "n2", "hello 1"));
         step(bench.send("n1", "n2", "hello 2"));
         modes[1] = Mode.BUSY;
@@ -78,7 +78,7 @@ class CoverageTest {
     }
 
     @Test
-    void itGrowsFromExecutionToExecutionWhoeverRanThem() {
+    void growthIsIndependentOfTheWorker() {
         step(bench.send("n1", "n2", "hello"));
         modes[1] = Mode.BUSY;
         coverage.begin(bench.world, 4);
@@ -108,7 +108,7 @@ class CoverageTest {
     }
 
     @Test
-    void whatSeveralTookDownAddsUp() {
+    void coverageOfSeveralRecordersIsMerged() {
         step(bench.send("n1", "n2", "hello"));
         Coverage all = new Coverage();
         all.add(coverage);

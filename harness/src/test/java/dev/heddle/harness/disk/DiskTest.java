@@ -13,7 +13,7 @@ class DiskTest {
     private final Disk disk = new Disk();
 
     @Test
-    void isEmptyAtFirstAndMuteUntilItIsMounted() {
+    void startsEmptyAndIgnoresWritesUntilMounted() {
         disk.write("a");
         disk.sync();
         assertEquals(List.of(), disk.records());
@@ -43,7 +43,7 @@ class DiskTest {
     }
 
     @Test
-    void isMuteFromTheCrashToTheNextMount() {
+    void ignoresWritesBetweenCrashAndMount() {
         disk.mount();
         disk.write("a");
         disk.sync();
@@ -89,7 +89,7 @@ class DiskTest {
     }
 
     @Test
-    void aTornTailEndsInWhatIsLeftOfARecord() {
+    void tornTailEndsInAPartialRecord() {
         for (long draw = -5; draw < 5; draw++) {
             disk.wipe();
             disk.mount();
@@ -110,7 +110,7 @@ class DiskTest {
     }
 
     @Test
-    void howMuchIsTornIsDrawn() {
+    void tornLengthIsRandom() {
         Set<Integer> sizes = new HashSet<>();
         for (long draw = 0; draw < 10; draw++) {
             disk.wipe();
@@ -164,7 +164,7 @@ class DiskTest {
     }
 
     @Test
-    void powerIsLostAsTheNamedOperationIsDone() {
+    void powerFailsAfterTheGivenOperation() {
         disk.mount();
         disk.losePowerAt(new DiskPoint(DiskPoint.Operation.SYNC, 2), () -> disk.crash(0));
         disk.write("a");
@@ -179,7 +179,7 @@ class DiskTest {
     }
 
     @Test
-    void powerThatWasKeptStays() {
+    void keepPowerCancelsAPlannedPowerLoss() {
         disk.mount();
         disk.losePowerAt(new DiskPoint(DiskPoint.Operation.WRITE, 1), () -> disk.crash(0));
         disk.keepPower();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The relations between events that the minimizer relies on. If you add a fault, add a row to the table. */
 class EventRelationsTest {
-    /** An event; its milder forms; the events that it ends. */
+    /** Columns: an event, its milder forms, and the events that it ends. */
     private static final String TABLE = """
             boot n1;;
             command c1 -> n1 append x;;
@@ -118,7 +118,7 @@ class EventRelationsTest {
     }
 
     @Test
-    void aPartitionLosesANodeAndOtherEventsGoWithIt() {
+    void removingANodeShrinksPartitionsAndDropsItsOtherEvents() {
         assertEquals(event("partition n1 | n3"), event("partition n1 n2 | n3").withoutNode("n2"));
         assertNull(event("partition n1 n2 | n3").withoutNode("n3"));
         assertNull(event("crash n3").withoutNode("n3"));
@@ -126,7 +126,7 @@ class EventRelationsTest {
     }
 
     @Test
-    void anEventConcernsTheNodesWhereItRunsAndWhereItsMessageComesFrom() {
+    void eventConcernsItsNodeAndTheSender() {
         Event deliver = event("deliver n1/w -> n2 Text{n3} #1");
         assertTrue(deliver.concerns("n1"));
         assertTrue(deliver.concerns("n2"));

@@ -46,12 +46,12 @@ class EventWordsTest {
                 + " 'the next crash of n1 will keep a part of the unsynced records, the last one torn'",
         "settle 10s; 'faults stop, and the system has 10s to recover'"
     })
-    void everyEventIsToldInWords(String line, String words) {
+    void everyEventHasADescription(String line, String words) {
         assertEquals(words, words(line, UnaryOperator.identity()));
     }
 
     @Test
-    void ofATextNoMoreIsShownThanIsWanted() {
+    void textIsTruncatedToTheLimit() {
         UnaryOperator<String> kind = text -> text.substring(0, text.indexOf('{'));
         for (String prefix : new String[] {"drop ", "duplicate ", "deliver ", "throw n2 during deliver "}) {
             String words = words(prefix + "n1 -> n2 Vote{term=1} #1", kind);

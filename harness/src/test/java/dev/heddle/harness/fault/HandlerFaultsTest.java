@@ -24,14 +24,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens in the middle of a handler. */
+/** Tests faults injected while a handler runs. */
 class HandlerFaultsTest {
     private static final String DELIVER = "deliver n1 -> n2 a #1";
 
     private final Bench bench = Bench.up(2, NetworkKind.FIFO);
     private final Disk disk = bench.node("n2").disk();
 
-    /** Two synced writes with messages before, between and after; what it does when unwound must have no effect. */
+    /** Makes two synced writes, with sends before, between and after. Its cleanup must have no effect after a crash. */
     private void persist() {
         try {
             bench.send("n2", "n1", "before");
@@ -56,7 +56,7 @@ class HandlerFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"write 1, false, 0", "sync 1, false, 1", "write 2, true, 1", "sync 2, true, 2"})
-    void theNodeIsGoneAsTheOperationIsDone(String point, boolean between, int durable) {
+    void nodeCrashesAfterTheGivenOperation(String point, boolean between, int durable) {
         bench.send("n1", "n2", "a", this::persist);
         String line = "crash n2 during " + DELIVER + " after " + point;
         assertTrue(bench.follow(line));
@@ -77,7 +77,7 @@ class HandlerFaultsTest {
     }
 
     @Test
-    void aHandlerThatEndsFirstWasJustAHandler() {
+    void handlerThatEndsBeforeTheCrashPointRunsNormally() {
         bench.send("n1", "n2", "a", this::persist);
         assertTrue(bench.follow("crash n2 during " + DELIVER + " after write 3"));
         assertEquals(DELIVER, bench.last());
@@ -95,7 +95,7 @@ class HandlerFaultsTest {
     }
 
     @Test
-    void timersAndTasksHaveSuchPointsToo() {
+    void timersAndTasksHaveCrashPoints() {
         bench.world.port().arm(new Alarm(bench.at("n2"), 1, "t", this::persist));
         assertTrue(bench.follow("crash n2 during fire n2 t #1 after sync 1"));
         assertTrue(bench.follow("recover n2"));
@@ -129,7 +129,7 @@ class HandlerFaultsTest {
     }
 
     @Test
-    void whereNobodyEntersNothingIsThrown() {
+    void nothingIsThrownIfNoHandlerIsEntered() {
         bench.send("n1", "n2", "a");
         assertTrue(bench.follow("throw n2 during " + DELIVER));
         assertEquals(DELIVER, bench.last());
@@ -139,16 +139,16 @@ class HandlerFaultsTest {
     }
 
     @Test
-    void whatIsNotPendingHasNoHandler() {
+    void handlerFaultRequiresAPendingAction() {
         assertFalse(bench.follow("throw n2 during " + DELIVER));
         assertFalse(bench.follow("crash n2 during " + DELIVER + " after write 1"));
     }
 
-    /** The line says that the node crashed; in this world it did not. */
+    /** The schedule specifies a fault that the handler never triggers. */
     @ParameterizedTest
     @ValueSource(
             strings = {"crash n2 during deliver n1 -> n2 a #1 after write 9", "throw n2 during deliver n1 -> n2 a #1"})
-    void strictReplayDivergesWhereItDidNotHappen(String line) {
+    void strictReplayDivergesIfTheFaultDoesNotTrigger(String line) {
         bench.send("n1", "n2", "a");
         StrictReplay replay = new StrictReplay(List.of(Faults.VOCABULARY.parse(line)));
         bench.apply(replay.choose(bench.world));

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What happens to a node's disk and clocks, and to a message's contents. */
+/** Tests disk faults, clock faults and message corruption. */
 class NodeFaultsTest {
     private final Bench bench = Bench.up(2, NetworkKind.UDP);
 
     @Test
-    void aStorageErrorIsDueOnceAtATime() {
+    void pendingStorageErrorCannotBeInjectedAgain() {
         assertTrue(bench.follow("storage-error n2 write"));
         assertFalse(bench.follow("storage-error n2 write"));
         assertFalse(bench.follow("storage-error n9 write"));
@@ -38,7 +38,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void whatFollowsFromAStorageErrorIsNoFailureOfTheTargets() {
+    void failureCausedByAStorageErrorIsNotReported() {
         bench.follow("storage-error n2 read");
         try {
             bench.node("n2").disk().records();
@@ -86,7 +86,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aNodesClocksAreAheadOrBehindAndTheOthersAreNot() {
+    void clockSkewAffectsOnlyOneNode() {
         Node node = bench.node("n2");
         assertTrue(bench.follow("skew n2 +500ms"));
         assertFalse(bench.follow("skew n2 +500ms"));
@@ -103,7 +103,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aClockIsNoPartOfWhatACrashLosesButAMonotonicOneStartsOver() {
+    void crashKeepsTheWallClockAndResetsTheMonotonicClock() {
         Node node = bench.node("n2");
         bench.follow("skew n2 +500ms");
         assertEquals(500_000_000L, node.monotonicNanos(0));
@@ -132,7 +132,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aCorruptedMessageStandsInTheOthersPlace() {
+    void corruptedMessageReplacesTheOriginal() {
         Bench fifo = Bench.up(2, NetworkKind.FIFO);
         fifo.send("n1", "n2", "b!");
         fifo.deliverAll();
@@ -168,7 +168,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void whoAsksForAllFaultsDoesNotAskForCorruption() {
+    void allFaultsExcludesCorruption() {
         for (NetworkKind network : NetworkKind.values()) {
             assertFalse(Faults.all(network).contains(Corrupt.KIND));
             assertTrue(Faults.all(network).containsAll(Set.of(ThrowFault.KIND, StorageError.KIND, Skew.KIND)));

@@ -72,18 +72,18 @@ class VocabularyTest {
 
     @ParameterizedTest
     @FieldSource("dev.heddle.harness.schedule.NastyTexts#ALL")
-    void everyEventComesBackWithEveryText(String text) {
+    void eventsRoundTripWithAnyText(String text) {
         withText(text, 3).forEach(VocabularyTest::assertComesBack);
     }
 
     @ParameterizedTest
     @FieldSource("WITHOUT_TEXT")
-    void everyOtherEventComesBack(Event event) {
+    void otherEventsRoundTrip(Event event) {
         assertComesBack(event);
     }
 
     @Test
-    void randomEventsComeBack() {
+    void randomEventsRoundTrip() {
         Rng rng = new Rng(3);
         for (int i = 0; i < 1000; i++) {
             withText(NastyTexts.draw(rng), 1 + rng.nextInt(999_999_999)).forEach(VocabularyTest::assertComesBack);
@@ -106,7 +106,7 @@ class VocabularyTest {
     }
 
     @Test
-    void linesReadAsTheContractShowsThem() {
+    void linesMatchTheDocumentedFormat() {
         assertEquals(
                 "deliver n1 -> n2 RequestVote{term=1 candidate=n1} #1",
                 new Deliver(new Envelope("n1", "n2", "RequestVote{term=1 candidate=n1}", 1)).line());
@@ -139,7 +139,7 @@ class VocabularyTest {
                 "skew n1 +500", "skew n1 -0ms", "skew n1 +05ms", "skew +5ms", "corrupt n1 -> n2 x #1",
                 "corrupt n1 -> n2 x #1 variant 0", "corrupt n1 -> n2 x variant 1"
             })
-    void aLineOfAnotherFormIsRefusedWithTheForm(String line) {
+    void malformedLineIsRejectedWithTheExpectedSyntax(String line) {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse(line)).getMessage();
         assertTrue(message.startsWith("expected the form '") || message.contains("backslash"), message);
@@ -161,7 +161,7 @@ class VocabularyTest {
     }
 
     @Test
-    void theNodeIsTheOneOfTheHandler() {
+    void faultNodeMustMatchTheHandlerNode() {
         String line = "throw n1 during deliver n1 -> n2/x a #1";
         String message = assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse(line)).getMessage();
         assertTrue(message.contains("'n1'") && message.contains("'n2'"), message);

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What targets do that they must not, and what becomes of the campaign. */
+/** Tests how a campaign handles misbehaving targets. */
 class CampaignOfBrokenTargetTest {
     @Test
     void anExceptionOfAWorkerSurfaces() {
@@ -52,7 +52,7 @@ class CampaignOfBrokenTargetTest {
     }
 
     @Test
-    void uncontrolledBehaviorIsAFindAndNothingAboveItCounts() {
+    void uncontrolledBehaviorIsAFindAndLaterExecutionsAreIgnored() {
         ToyTarget sleeper = ToyTarget.of(3, Bug.VOTES_TWICE).withOnStart((world, node) -> {
             if (node.incarnation() == 2) {
                 world.port().uncontrolled(new UncontrolledBehavior("it slept", "do not", new Throwable()));
@@ -69,7 +69,7 @@ class CampaignOfBrokenTargetTest {
         assertEquals("", last.schedule().header().violation());
     }
 
-    /** The handler hangs until the test lets it go; the campaign does not wait for that. */
+    /** The campaign ends without waiting for the handler, which blocks until the test releases it. */
     @Test
     void aHandlerThatHangsIsNoticed() throws InterruptedException {
         CountDownLatch release = new CountDownLatch(1);
@@ -100,7 +100,7 @@ class CampaignOfBrokenTargetTest {
         assertFalse(hanging.get().isAlive());
     }
 
-    /** The find of a lower execution, which takes its time, is not lost to the hang of a higher one. */
+    /** A find in a slow execution is kept even if a higher-numbered execution hangs. */
     @Test
     void aHangDoesNotLoseWhatLowerExecutionsFind() throws InterruptedException {
         CountDownLatch hangs = new CountDownLatch(1);
@@ -126,7 +126,7 @@ class CampaignOfBrokenTargetTest {
         });
         CampaignOptions options = CampaignSetup.of(Bug.NONE, 10).with(target).jobs(2).options();
         Campaign campaign = campaign(() -> target, options, cpu);
-        // A tick follows a look at every worker: what began before a tick has been seen by the next.
+        // Workers are sampled before each tick, so a step that begins before one tick is seen by the next.
         int[] ticks = {0, 0};
         CampaignResult result = campaign.run(() -> {
             if (!campaign.finds().isEmpty()) {
@@ -172,7 +172,7 @@ class CampaignOfBrokenTargetTest {
     }
 
     @Test
-    void whatTheUserWroteForTheHarnessEndsItWithTheScheduleSoFar() {
+    void hookErrorEndsTheCampaignWithThePartialSchedule() {
         ToyTarget target = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
             if (node.incarnation() == 2) {
                 throw HookError.threw("props", new IllegalStateException("mine"));
@@ -187,7 +187,7 @@ class CampaignOfBrokenTargetTest {
         assertEquals(bytes(setup.goingOn().run()), bytes(setup.goingOn().jobs(4).run()));
     }
 
-    /** A campaign whose workers have all used this much CPU time. */
+    /** Returns a campaign whose workers all report the given CPU time. */
     private static Campaign campaign(Supplier<Target> targets, CampaignOptions options, AtomicLong cpu) {
         return new Campaign(targets, options, new LocalQueue(options, 0, 1), () -> 0,
                 worker -> new ThreadSample(ThreadSample.Activity.RUNNING, 0, cpu.get(), 0, 0));

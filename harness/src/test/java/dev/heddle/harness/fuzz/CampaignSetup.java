@@ -12,7 +12,7 @@ import dev.heddle.harness.toy.ToyTarget;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A campaign over the toy target, to be described. */
+/** A builder for campaigns on the toy target. */
 record CampaignSetup(
         ToyTarget target, long seed, long executions, long timeNanos, int jobs, boolean keepGoing,
         StrategyFactory strategy) {
@@ -68,7 +68,7 @@ record CampaignSetup(
         return campaign().run(NO_TICK);
     }
 
-    /** What it found, as bytes that can be compared. */
+    /** Returns the finds in serialized form, for comparison. */
     static List<String> bytes(CampaignResult result) {
         return result.finds().stream()
                 .map(f -> f.execution() + " " + f.shape() + "\n" + ScheduleFormat.write(f.schedule()))

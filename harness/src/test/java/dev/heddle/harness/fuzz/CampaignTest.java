@@ -79,7 +79,7 @@ class CampaignTest {
         return Strategies.all();
     }
 
-    /** Execution 0 is held up until a higher one has found something, and still is the one that counts. */
+    /** Execution 0 is reported even though it is delayed until a later execution has found a violation. */
     @Test
     void theLowestExecutionWinsHoweverLateItIs() {
         CountDownLatch otherFound = new CountDownLatch(1);
@@ -101,7 +101,7 @@ class CampaignTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"VOTES_TWICE", "FORGETS"})
-    void whatIsFoundReplays(Bug bug) {
+    void findsReplay(Bug bug) {
         Find find = CampaignSetup.of(bug, 5000).run().finds().get(0);
         ToyTarget target = ToyTarget.of(3, bug);
         try (Replayer replayer =
@@ -121,7 +121,7 @@ class CampaignTest {
     }
 
     @Test
-    void aTimeThatIsUpEndsIt() {
+    void timeLimitEndsTheCampaign() {
         AtomicLong now = new AtomicLong();
         CampaignOptions options = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).nanos(100).jobs(2).options();
         Campaign campaign = new Campaign(
@@ -133,13 +133,13 @@ class CampaignTest {
     }
 
     @Test
-    void stopEndsIt() {
+    void stopEndsTheCampaign() {
         Campaign campaign = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).jobs(2).campaign();
         assertEquals(Ending.STOPPED, campaign.run(campaign::stop).ending());
     }
 
     @Test
-    void stoppedBeforeItBeginsItRunsNothing() {
+    void runsNothingIfStoppedBeforeStart() {
         Campaign campaign = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).campaign();
         campaign.stop();
         CampaignResult result = campaign.run(NO_TICK);
@@ -148,7 +148,7 @@ class CampaignTest {
     }
 
     @Test
-    void goingOnFindsTheFirstOfEachShape() {
+    void keepGoingFindsTheFirstViolationOfEachShape() {
         ToyTarget throwing = ToyTarget.of(3, Bug.VOTES_TWICE).withOnStart((world, node) -> {
             if (node.incarnation() == 2) {
                 world.port().failed(new Failure(

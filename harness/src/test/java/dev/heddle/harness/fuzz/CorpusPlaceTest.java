@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was kept stays. */
+/** Saving to the corpus never overwrites a schedule. */
 class CorpusPlaceTest {
     @TempDir
     private Path corpus;
@@ -18,7 +18,7 @@ class CorpusPlaceTest {
     }
 
     @Test
-    void anotherOfTheSameNameGetsANumber() throws IOException {
+    void nameCollisionAddsANumber() throws IOException {
         assertEquals(new CorpusPlace(corpus.resolve("a.schedule"), false), place("one"));
         Files.writeString(corpus.resolve("a.schedule"), "one");
         Files.createDirectory(corpus.resolve("a-2.schedule"));
@@ -26,7 +26,7 @@ class CorpusPlaceTest {
     }
 
     @Test
-    void theSameIsKeptOnce() throws IOException {
+    void identicalScheduleIsSavedOnce() throws IOException {
         Files.writeString(corpus.resolve("a.schedule"), "one");
         Files.writeString(corpus.resolve("a-2.schedule"), "two");
         assertEquals(new CorpusPlace(corpus.resolve("a.schedule"), true), place("one"));
@@ -34,13 +34,13 @@ class CorpusPlaceTest {
     }
 
     @Test
-    void whereThereIsNoCorpusEveryNameIsFree() throws IOException {
+    void everyNameIsFreeWithoutACorpus() throws IOException {
         Path none = corpus.resolve("none");
         assertEquals(new CorpusPlace(none.resolve("a.schedule"), false), CorpusPlace.of(none, "a", "one"));
     }
 
     @Test
-    void aFindIsNamedAfterWhatItShows() {
+    void findIsNamedAfterItsViolation() {
         assertEquals("Inner-no-lost-update-7", CorpusPlace.name("com.example.Outer$Inner", "no-lost-update", 7));
     }
 }

@@ -19,12 +19,12 @@ class FileErrorsTest {
     }
 
     @Test
-    void aFolderIsNoFile() {
+    void reportsAFolderGivenAsAFile() {
         assertEquals("it is a folder", to(folder));
     }
 
     @Test
-    void aFileIsNoFolder() throws IOException {
+    void reportsAFileGivenAsAFolder() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
         assertEquals("'" + file + "' is not a folder", to(file.resolve("x")));
         assertEquals("'" + file + "' is not a folder", to(file.resolve("x/y")));
@@ -32,19 +32,19 @@ class FileErrorsTest {
     }
 
     @Test
-    void aFolderThatIsNotThereIsNamed() {
+    void namesAMissingFolder() {
         assertEquals("there is no folder " + folder.resolve("none"), to(folder.resolve("none/x")));
     }
 
     @Test
-    void aFolderThatTakesNothingIsNamedAndNotWhatWouldHaveBeenMadeInIt() {
+    void namesTheUnwritableFolderInsteadOfItsChild() {
         AccessDeniedException denied = new AccessDeniedException("some temporary name");
         assertEquals("permission denied: " + folder, FileErrors.to(folder.resolve("x"), denied));
         assertEquals("permission denied: " + folder, FileErrors.in(folder.resolve("a/b"), denied));
     }
 
     @Test
-    void whateverElseItIsIsSaidInItsOwnWords() {
+    void otherErrorsKeepTheirMessage() {
         assertEquals("io: no space left", FileErrors.to(folder.resolve("x"), new IOException("no space left")));
     }
 }

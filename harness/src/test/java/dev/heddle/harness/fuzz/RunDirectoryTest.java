@@ -33,7 +33,7 @@ class RunDirectoryTest {
     }
 
     @Test
-    void anExistingOneIsKept() throws IOException {
+    void existingDirectoryIsKept() throws IOException {
         Path first = RunDirectory.create(out, "raft", List.of(), 7);
         RunDirectory.writeWhole(first.resolve("summary.json"), "1");
         Path second = RunDirectory.create(out, "raft", List.of(), 7);
@@ -52,7 +52,7 @@ class RunDirectoryTest {
     }
 
     @Test
-    void filesAreWrittenWholeAndNothingElseStays() throws IOException {
+    void writesCompleteFilesWithoutLeftovers() throws IOException {
         Path run = RunDirectory.create(out, "raft", List.of(), 7);
         Path file = RunDirectory.writeWhole(run.resolve("found.schedule"), "漢字\n");
         RunDirectory.writeWhole(run.resolve("found.schedule"), "é\n");

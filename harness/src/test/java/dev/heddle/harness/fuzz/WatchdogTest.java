@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Samples are made up here, so that nobody waits. A look follows the last one after 100 ms. */
+/** Uses fake samples, 100 ms apart, so that the tests need not wait. */
 class WatchdogTest {
     private static final long LOOK_NANOS = 100_000_000L;
     private static final long LOOKS = Watchdog.LIMIT_NANOS / LOOK_NANOS;
@@ -36,7 +36,7 @@ class WatchdogTest {
         return new ThreadSample(activity, wall, cpu, process, classes);
     }
 
-    /** Looks again and again while the thread does the same; returns the number of the look that finds a hang, or 0. */
+    /** Samples an unchanging activity repeatedly. Returns the number of the sample that detects a hang, or 0. */
     private long hangsAfter(Activity same, double ownShare, double processShare, long looks) {
         activity = same;
         for (long i = 1; i <= looks; i++) {
@@ -56,7 +56,7 @@ class WatchdogTest {
     }
 
     @Test
-    void aBusyMachineMakesNothingHang() {
+    void busyMachineCausesNoFalseAlarm() {
         assertEquals(0, hangsAfter(Activity.RUNNING, 0.01, 0.5, 50 * LOOKS));
     }
 
@@ -107,7 +107,7 @@ class WatchdogTest {
     }
 
     @Test
-    void eachStepBeginsAnew() {
+    void eachStepResetsTheLimit() {
         for (int i = 0; i < 5; i++) {
             step++;
             assertEquals(0, hangsAfter(Activity.RUNNING, 1, 1, LOOKS));
@@ -121,7 +121,7 @@ class WatchdogTest {
     }
 
     @Test
-    void openingMayTakeLongerAndIsCalledByItsName() {
+    void openingHasItsOwnLimitAndName() {
         step = Watchdog.OPENING;
         assertEquals(3 * LOOKS + 2, hangsAfter(Activity.RUNNING, 1, 1, 4 * LOOKS));
         assertEquals("the target has been starting for " + 3 * SECONDS + " s", watchdog.look().what());

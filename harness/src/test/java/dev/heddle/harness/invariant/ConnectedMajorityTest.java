@@ -15,7 +15,7 @@ class ConnectedMajorityTest {
         return nodes;
     }
 
-    /** By trying every set of nodes. */
+    /** Computes the expected result by trying every subset of nodes. */
     private static boolean defined(int count, boolean[][] gone) {
         for (int set = 0; set < 1 << count; set++) {
             boolean connected = 2 * Integer.bitCount(set) > count;
@@ -32,7 +32,7 @@ class ConnectedMajorityTest {
     }
 
     @Test
-    void isAMajorityThatReachEachOtherBothWays() {
+    void requiresAMajorityConnectedInBothDirections() {
         Rng rng = new Rng(3);
         int[] found = new int[2];
         for (int i = 0; i < 3000; i++) {
@@ -62,7 +62,7 @@ class ConnectedMajorityTest {
     }
 
     @Test
-    void ofManyNodesFewAreLeftOut() {
+    void searchExcludesOnlyAFewNodesOfALargeCluster() {
         assertTrue(ConnectedMajority.hasMajority(nodes(60), (from, to) -> from >= 8));
         assertFalse(ConnectedMajority.hasMajority(nodes(60), (from, to) -> from >= 9));
     }

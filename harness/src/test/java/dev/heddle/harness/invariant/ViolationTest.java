@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ViolationTest {
     @Test
-    void theSameShapeUpToNodesAndDetail() {
+    void shapeIgnoresNodesAndDetail() {
         Violation one = Violation.of("election-safety", List.of("n1", "n2"), "term 3");
         Violation two = Violation.of("election-safety", List.of("n3", "n1"), "term 9");
         assertTrue(one.sameShape(two));
@@ -18,7 +18,7 @@ class ViolationTest {
     }
 
     @Test
-    void anotherKindIsAnotherShape() {
+    void differentKindsHaveDifferentShapes() {
         Violation one = new Violation("no-uncaught-exception", List.of("n1"), "NPE at A.b", "");
         Violation two = new Violation("no-uncaught-exception", List.of("n1"), "NPE at A.c", "");
         assertFalse(one.sameShape(two));
@@ -26,14 +26,14 @@ class ViolationTest {
     }
 
     @Test
-    void aNodeThatBreaksItTwiceIsNamedOnce() {
+    void duplicateNodesAreListedOnce() {
         Violation violation = Violation.of("agreement", List.of("n2", "n1", "n2"), "it said both");
         assertEquals(List.of("n2", "n1"), violation.nodes());
         assertEquals("agreement violated by n2, n1: it said both", violation.headline());
     }
 
     @Test
-    void nothingMayBeMissing() {
+    void rejectsNullArguments() {
         assertThrows(NullPointerException.class, () -> new Violation(null, List.of(), "", ""));
         assertThrows(NullPointerException.class, () -> new Violation("a", List.of(), null, ""));
         assertThrows(NullPointerException.class, () -> new Violation("a", List.of(), "", null));

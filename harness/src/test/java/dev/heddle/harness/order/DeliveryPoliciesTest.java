@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class DeliveryPoliciesTest {
     static final List<DeliveryPolicies.Kind> ALL = DeliveryPolicies.ALL;
 
-    /** Delivers all by the order's choices; the texts in the order of their deliveries. */
+    /** Delivers all messages as the policy chooses, and returns their texts in delivery order. */
     private static List<String> drain(Bench bench, DeliveryPolicy order) {
         List<String> texts = new ArrayList<>();
         while (bench.world.network().messageCount() > 0) {
@@ -72,9 +72,9 @@ class DeliveryPoliciesTest {
         assertEquals(6, different.size());
     }
 
-    /** With a point of change at each delivery the one in turn is always the last, so channels alternate. */
+    /** With a change point at every delivery, the chosen channel always drops to last, so channels alternate. */
     @Test
-    void aChannelWhosePriorityFallsIsTheLast() {
+    void demotedChannelGoesLast() {
         List<String> texts = drain(busy(NetworkKind.FIFO), new Pct(new Rng(1), 1));
         for (int i = 2; i < 9; i++) {
             assertNotEquals(texts.get(i).charAt(0), texts.get(i + 1).charAt(0), texts::toString);
@@ -82,7 +82,7 @@ class DeliveryPoliciesTest {
     }
 
     @Test
-    void whatRacesWithTheDeliveredGetsANewPriorityAndNothingElseDoes() {
+    void onlyRacingMessagesGetNewPriorities() {
         Bench bench = Bench.up(3, NetworkKind.FIFO);
         Message racing = bench.send("n1", "n2", "a");
         Message delivered = bench.send("n3", "n2", "b");
@@ -96,7 +96,7 @@ class DeliveryPoliciesTest {
         assertEquals(apartBefore, order.key(apart));
     }
 
-    /** Of 9 messages on one channel and 1 on another, the latter is first in a tenth of the interleavings. */
+    /** With 9 messages on one channel and 1 on another, the single message is first in 10% of the interleavings. */
     @Test
     void aWalkIsUniformOverInterleavings() {
         int lonelyFirst = 0;
@@ -118,7 +118,7 @@ class DeliveryPoliciesTest {
     }
 
     @Test
-    void aDelayedChannelIsBehindAllThatWasPending() {
+    void delayedChannelGoesAfterAllPendingMessages() {
         Bench bench = Bench.up(3, NetworkKind.FIFO);
         Message first = bench.send("n1", "n2", "a");
         bench.send("n1", "n2", "b");

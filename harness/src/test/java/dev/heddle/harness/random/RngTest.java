@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The numbers are fixed: every saved seed depends on them, on every JDK. */
+/** The generated numbers must be identical on every JDK, because saved seeds depend on them. */
 class RngTest {
     /** The reference output of SplitMix64 for the seed 1234567. */
     @Test
@@ -76,7 +76,7 @@ class RngTest {
     }
 
     @Test
-    void chancesOfNoneAndAll() {
+    void probabilitiesZeroAndOne() {
         Rng rng = new Rng(9);
         for (int i = 0; i < 100; i++) {
             assertTrue(rng.chance(1.0));

@@ -130,7 +130,6 @@ class CoordinatorTest {
         }
     }
 
-    /** One system reused, and a new one each time: the same traces to the byte. */
     @ParameterizedTest
     @CsvSource({"FIFO, asynchronous", "UDP, asynchronous", "FIFO, ordered", "UDP, ordered"})
     void reusedAndFreshSystemsGiveTheSameTraces(NetworkKind network, Timing timing) {
@@ -172,7 +171,7 @@ class CoordinatorTest {
     private static final String FIVE_STEPS = "boot n1\nboot n2\nheal all\ncrash n1\nrecover n1\n";
 
     @Test
-    void invariantsLookAfterEachStepAtTheNodeThatActed() {
+    void invariantsCheckTheActingNodeAfterEachStep() {
         Counting counting = new Counting();
         try (Coordinator c = new Coordinator(ToyTarget.of(2, Bug.NONE), List.of(counting), FIFO)) {
             c.run(1, script(FIVE_STEPS), StepListener.NONE);
@@ -194,7 +193,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void whatBreaksAfterTheLastSparseCheckIsFound() {
+    void violationAfterTheLastSparseCheckIsFound() {
         Counting counting = new Counting();
         counting.breaksAtCall = 1;
         try (Coordinator c =
@@ -224,7 +223,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void theHeartBeatsOncePerStepAndRestsInBetweenEvenAfterAnException() {
+    void heartbeatTicksPerStepAndIdlesBetweenStepsEvenAfterAnException() {
         List<Long> beats = new ArrayList<>();
         try (Coordinator c = new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(), FIFO)) {
             assertEquals(0, c.heartbeat());
@@ -246,7 +245,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void outcomesAreTheSameUpToTheirShape() {
+    void outcomesAreComparedByShape() {
         Outcome one = new Outcome.Violated(Violation.of("a", List.of("n1"), "x"));
         assertTrue(one.sameAs(new Outcome.Violated(Violation.of("a", List.of("n2"), "y"))));
         assertTrue(!one.sameAs(new Outcome.Violated(Violation.of("b", List.of("n1"), "x"))));

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What a target or the user's own code does wrong is an outcome with a schedule, not a crash of the engine. */
+/** Misbehavior of the target or of user code yields an outcome with a schedule instead of crashing the engine. */
 class MisbehaviourTest {
     private static final RunOptions FIFO = RunOptions.on(NetworkKind.FIFO);
 
@@ -57,7 +57,7 @@ class MisbehaviourTest {
     }
 
     @Test
-    void theScheduleCanBeAskedForWhileTheLastStepStillSends() {
+    void scheduleIsAvailableWhileTheLastStepIsSending() {
         List<List<Event>> asked = new ArrayList<>();
         Coordinator[] coordinator = new Coordinator[1];
         ToyTarget target = ToyTarget.of(1, Bug.NONE).withOnStart((world, node) -> {
@@ -72,7 +72,7 @@ class MisbehaviourTest {
     }
 
     @Test
-    void anInvariantThatThrowsIsNamedWhateverItThrowsAndWhenever() {
+    void throwingInvariantIsAlwaysNamed() {
         assertNamed("java.lang.UnsupportedOperationException: on purpose", () -> (cluster, acted) -> {
             throw new UnsupportedOperationException("on purpose");
         });
@@ -104,7 +104,7 @@ class MisbehaviourTest {
     }
 
     @Test
-    void anInvariantThatIsStoppedForBreakingTheRulesIsNotBlamedForThat() {
+    void uncontrolledBehaviorInAnInvariantIsNotAHookError() {
         Coordinator[] running = new Coordinator[1];
         UncontrolledBehavior uncontrolled =
                 new UncontrolledBehavior("an invariant reads the clock", "do not", new Throwable());

@@ -46,10 +46,10 @@ class ReplayerTest {
         }
     }
 
-    /** Found, written, read, followed: the same events, the same trace, byte for byte. */
+    /** A schedule that is saved, parsed and replayed produces identical events and an identical trace. */
     @ParameterizedTest
     @CsvSource({"FIFO, asynchronous", "UDP, asynchronous", "FIFO, ordered", "UDP, ordered"})
-    void aFoundScheduleIsFollowedToTheByte(NetworkKind network, Timing timing) throws ScheduleException {
+    void foundScheduleReplaysExactly(NetworkKind network, Timing timing) throws ScheduleException {
         ToyTarget target = ToyTarget.of(3, Bug.FORGETS);
         RunOptions options = RunOptions.on(network).withTiming(timing).withMaxDeliveries(200);
         FuzzSettings settings = new FuzzSettings(
@@ -137,7 +137,7 @@ class ReplayerTest {
     }
 
     @Test
-    void whatTheTargetDrawsDoesNotShiftWhenAnotherNodesEventIsRemoved() {
+    void removingAnEventDoesNotChangeRandomValuesOnOtherNodes() {
         List<String> all = new ArrayList<>();
         List<String> fewer = new ArrayList<>();
         ToyTarget target = ToyTarget.of(3, Bug.NONE);
@@ -151,7 +151,7 @@ class ReplayerTest {
         assertEquals(1, fewer.stream().filter(l -> l.contains("n2 luck")).count());
     }
 
-    /** An execution has a limit, a replay has none: a saved schedule is followed to its end. */
+    /** The execution limit does not apply to replays, which run to the end of the schedule. */
     @Test
     void aReplayHasNoLimit() {
         StringBuilder lines = new StringBuilder("boot n1\n");

@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A fair end: what is brought about in it, how it is written, and when it is over. */
+/** Tests the events of a fair end, how it is recorded, and when it stops. */
 class SettlingTest {
     private static final ToyTarget TARGET = ToyTarget.of(3, Bug.NONE);
     private final List<String> trace = new ArrayList<>();
@@ -59,7 +59,7 @@ class SettlingTest {
     }
 
     @Test
-    void everybodyIsUpAndTheProberIsAnsweredWhenNothingIsOwed() {
+    void fairEndRecoversAllNodesAndAnswersTheProbe() {
         assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(), """
                 boot n1
                 boot n2
@@ -100,7 +100,7 @@ class SettlingTest {
     }
 
     @Test
-    void whatIsSeveredStaysSo() {
+    void severedLinksStaySevered() {
         run(TARGET, List.of(), """
                 sever n1 -> n2
                 cut n2 -> n1
@@ -112,7 +112,7 @@ class SettlingTest {
     }
 
     @Test
-    void whatWaitsLongestIsNextAndTimersWaitForAllElse() {
+    void oldestActionRunsFirstAndTimersRunLast() {
         assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(Owed.leader()), """
                 boot n1
                 boot n2
@@ -137,7 +137,7 @@ class SettlingTest {
     }
 
     @Test
-    void theProberGoesRoundAndAsksOnceMoreAfterEachTimer() {
+    void probesRotateOverNodesAndRepeatAfterEachTimer() {
         run(TARGET, List.of(new Owed(cluster -> false)), "settle 250ms\n");
         assertEquals(
                 List.of("boot n1", "boot n2", "boot n3", "command c0 -> n1 put probe 0", "command c0 -> n2 put probe 1",
@@ -148,13 +148,13 @@ class SettlingTest {
     }
 
     @Test
-    void itEndsAsSoonAsNothingIsOwed() {
+    void endsAsSoonAsLivenessPropertiesHold() {
         assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(Owed.leader()), "settle 10s\n"));
         assertEquals(1, events().stream().filter(line -> line.startsWith("fire")).count());
     }
 
     @Test
-    void whatNeverComesBreaksWhatIsOwed() {
+    void unmetLivenessPropertyIsAViolation() {
         Outcome outcome = run(TARGET, List.of(new Owed(cluster -> false)), "settle 10s\n");
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("it never came", violated.violation().detail());
@@ -162,13 +162,13 @@ class SettlingTest {
     }
 
     @Test
-    void withoutAFairEndNothingIsOwed() {
+    void livenessIsNotCheckedWithoutAFairEnd() {
         assertEquals(
                 new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(new Owed(cluster -> false)), "boot n1\n"));
     }
 
     @Test
-    void whereItGoesOnWithoutEndNothingIsKnown() {
+    void endlessFairEndIsUndecided() {
         ToyTarget busy = TARGET.withOnStart((world, node) -> again(world.port(), node));
         assertEquals(
                 new Outcome.Passed(Ending.EXHAUSTED), run(busy, List.of(new Owed(cluster -> false)), "settle 10s\n"));
@@ -180,7 +180,7 @@ class SettlingTest {
     }
 
     @Test
-    void stepInvariantsAreCheckedWithinIt() {
+    void stepInvariantsAreCheckedDuringAFairEnd() {
         ToyTarget wrong = ToyTarget.of(3, Bug.VOTES_TWICE);
         String lines = Script.TWO_LEADERS.substring(0, Script.TWO_LEADERS.indexOf("deliver n2 -> n1 grant"))
                 + "settle 10s\n";
@@ -191,7 +191,7 @@ class SettlingTest {
     }
 
     @Test
-    void anInvariantThatThrowsWhenAskedIsItsAuthorsFault() {
+    void exceptionInALivenessCheckIsBlamedOnTheInvariant() {
         HookError error = assertThrows(
                 HookError.class, () -> run(TARGET, List.of(new Owed(SettlingTest::broken)), "settle 10s\n"));
         assertTrue(error.getMessage().startsWith("the invariant owed threw "), error.getMessage());
@@ -202,7 +202,7 @@ class SettlingTest {
     }
 
     @Test
-    void aReplayMakesItAnew() {
+    void replayRecomputesTheFairEnd() {
         run(TARGET, List.of(Owed.leader()), "boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
         List<String> first = List.copyOf(trace);
         trace.clear();
@@ -216,7 +216,7 @@ class SettlingTest {
     }
 
     @Test
-    void someExecutionsEndSoAndTheOthersStayAsTheyWere() {
+    void someExecutionsGetAFairEndAndOthersAreUnchanged() {
         int settled = 0;
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(NetworkKind.FIFO))) {
             for (int seed = 0; seed < 300; seed++) {
@@ -242,7 +242,7 @@ class SettlingTest {
     }
 
     @Test
-    void settlingTakesTime() {
+    void settleLineIncludesItsDuration() {
         assertEquals("settle 1500ms", new Settle(1500).line());
     }
 }

@@ -42,19 +42,19 @@ class TargetFactoryTest {
     }
 
     @Test
-    void aBugsOptionsAreSetWithIt() {
+    void bugSetsItsOptions() {
         assertEquals(Map.of("a", "1", "b", "1"), with(List.of("one"), Map.of()));
         assertEquals(Map.of("c", "3"), with(List.of("plain"), Map.of("c", "3")));
         assertEquals(Map.of(), with(List.of(), Map.of()));
     }
 
     @Test
-    void whatTheUserSetsStands() {
+    void userOptionsTakePrecedence() {
         assertEquals(Map.of("a", "0", "b", "1"), with(List.of("one"), Map.of("a", "0")));
     }
 
     @Test
-    void ofSeveralBugsTheFirstDecides() {
+    void firstBugTakesPrecedence() {
         assertEquals(Map.of("a", "1", "b", "1"), with(List.of("one", "other"), Map.of()));
         assertEquals(Map.of("a", "1", "b", "2"), with(List.of("other", "one"), Map.of()));
     }

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** An invariant that has had nothing to judge in any execution is reported. */
+/** An invariant that had nothing to check in any execution is reported. */
 class UnjudgedTest {
     private static final String BOOT = "boot n1\n";
     private static final String COMMAND = "boot n1\ncommand c1 -> n1 put 0\n";

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EscapesTest {
     @ParameterizedTest
     @FieldSource("dev.heddle.harness.schedule.NastyTexts#ALL")
-    void everyTextComesBack(String text) {
+    void everyTextRoundTrips(String text) {
         assertComesBack(text);
     }
 
     @Test
-    void randomTextsComeBack() {
+    void randomTextsRoundTrip() {
         Rng rng = new Rng(11);
         for (int i = 0; i < 5000; i++) {
             assertComesBack(NastyTexts.draw(rng));

@@ -6,12 +6,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is near, and what is not. */
+/** Tests suggestions for misspelled names. */
 class LikenessTest {
     private static final List<String> KNOWN = List.of(
             "goto", "forget", "fuzz", "n1", "election-safety", "raft-45", "raft-56", "raft-58a");
 
-    /** A digit is no slip for another one, unless it is their neighbour's. */
+    /** A wrong digit does not count as a typo, but two swapped digits do. */
     @ParameterizedTest
     @CsvSource({
         "gto,              goto",
@@ -33,7 +33,7 @@ class LikenessTest {
         "elektoin-seifty,  election-safety",
         "action,           none",
     })
-    void theNearestIsNamedWhereItIsNear(String given, String nearest) {
+    void suggestsTheNearestNameIfCloseEnough(String given, String nearest) {
         assertEquals(nearest, Likeness.nearest(given, KNOWN).orElse("none"));
     }
 }

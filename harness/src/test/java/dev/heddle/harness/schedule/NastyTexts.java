@@ -3,7 +3,7 @@ package dev.heddle.harness.schedule;
 import dev.heddle.harness.random.Rng;
 import java.util.List;
 
-/** Texts that a careless format would not bring back. */
+/** Strings that a naive format would fail to round-trip. */
 public final class NastyTexts {
     public static final List<String> ALL = List.of(
             "", " ", "  ", "plain", "two words", " leading", "trailing ", "#", "#1", " #3", "x #3", "x#3", "#1 #2",

@@ -57,7 +57,7 @@ class ObjectTextTest {
         Object next;
     }
 
-    /** As IDEs generate it. */
+    /** A mutable bean that caches its hash code on first use. */
     static final class Bean {
         private int amount;
         private int hash;
@@ -96,7 +96,7 @@ class ObjectTextTest {
     }
 
     @Test
-    void recordsLookAsTheyAlwaysDo() {
+    void recordsKeepTheirDefaultFormat() {
         assertText(new Left(3).toString(), new Left(3));
         assertText("Left[item=Left[item=Store{amount=2}]]", new Left(new Left(new Store(2))));
     }
@@ -153,7 +153,7 @@ class ObjectTextTest {
     }
 
     @Test
-    void whatCannotChangeIsNotCaptured() {
+    void immutableValuesAreNotCaptured() {
         for (Object constant : List.of(
                 "text", 5, new Store(2), new Left(new Named("a", 1)), List.of(new Store(1)), Color.RED,
                 Optional.of(List.of(1)))) {
@@ -190,7 +190,7 @@ class ObjectTextTest {
     }
 
     @Test
-    void aValueOfTheJdkThatCanBeSetIsCapturedByItsText() {
+    void mutableJdkValueIsCapturedAsText() {
         AtomicInteger count = new AtomicInteger(1);
         StringBuilder text = new StringBuilder("a");
         Object before = ObjectText.capture(new Left(List.of(count, text)));
@@ -201,7 +201,7 @@ class ObjectTextTest {
     }
 
     @Test
-    void aHashThatIsComputedOnFirstUseIsNoChange() {
+    void lazilyCachedHashIsNotAChange() {
         Bean bean = new Bean();
         Object before = ObjectText.capture(bean);
         bean.hashCode();
@@ -210,7 +210,7 @@ class ObjectTextTest {
         assertTrue(ObjectText.differ(before, ObjectText.capture(bean)));
     }
 
-    /** As Scala names private fields that a function reads. */
+    /** Mimics the names that Scala gives to private fields read by a closure. */
     static final class Bank {
         int shop$Bank$$charged = 1;
         int paid$ = 2;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class QuantityTest {
     @Test
-    void oneIsOneAndManyAreMany() {
+    void choosesSingularOrPlural() {
         assertEquals("1 reply", Quantity.of(1, "reply", "replies"));
         assertEquals("0 replies", Quantity.of(0, "reply", "replies"));
         assertEquals("1,024 replays", Quantity.of(1024, "replay"));

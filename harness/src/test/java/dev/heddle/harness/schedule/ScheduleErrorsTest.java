@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever is wrong, the error names the file, the line and the reason. */
+/** Every parse error names the file, the line and the reason. */
 class ScheduleErrorsTest {
     private static final String HEAD = "heddle-schedule 1\ntarget: toy\nnodes: 3\nnetwork: fifo\nseed: 7\n";
 
@@ -36,12 +36,12 @@ class ScheduleErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"hello", "heddle-schedule", "heddle-schedule one", "Heddle-schedule 1", "' heddle-schedule 1'"})
-    void anotherFirstLine(String first) {
+    void wrongFirstLine(String first) {
         refused(first + "\n\n", "1: not a schedule: the first line must be 'heddle-schedule 1'");
     }
 
     @Test
-    void anotherVersion() {
+    void unsupportedVersion() {
         refused(HEAD.replace("schedule 1", "schedule 3"), "1: 'heddle-schedule 3' was written by another version");
     }
 
@@ -58,7 +58,7 @@ class ScheduleErrorsTest {
     }
 
     @Test
-    void aLastLineWithoutItsEnd() {
+    void unterminatedLastLine() {
         refused(HEAD + "\nboot n1\nboot n", "8: the last line has no line break: the file may be truncated");
     }
 
@@ -70,7 +70,7 @@ class ScheduleErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"settle", "settle 10", "settle 0s", "settle s", "settle 1.5s", "settle 9999999s", "settle 10s now"})
-    void aTimeThatIsNone(String line) {
+    void invalidTime(String line) {
         refused(HEAD + "\n" + line + "\n", "7: expected the form 'settle 10s'");
     }
 
@@ -91,7 +91,7 @@ class ScheduleErrorsTest {
     }
 
     @Test
-    void aHeaderTwice() {
+    void duplicateHeader() {
         refused(HEAD + "seed: 8\n\n", "6: duplicate header 'seed'; remove one of the two");
     }
 
@@ -103,12 +103,12 @@ class ScheduleErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"0", "-1", "1001", "three", "3.0", "99999999999999999999", "''"})
-    void aNumberOfNodesThatIsNone(String nodes) {
+    void invalidNodeCount(String nodes) {
         refused(HEAD.replace("nodes: 3", "nodes: " + nodes) + "\n", "3: 'nodes: " + nodes + "' is not a whole number");
     }
 
     @Test
-    void aValueThatIsNoChoice() {
+    void unknownHeaderValue() {
         refused(HEAD.replace("fifo", "tcp") + "\n", "4: 'network: tcp' is not one of fifo, udp");
         refused(HEAD + "timing: late\n\n", "6: timing: 'late' is not one of asynchronous, ordered, simulated");
         refused(HEAD.replace("seed: 7", "seed: x") + "\n", "5: 'seed: x' is not a whole number");
@@ -126,7 +126,7 @@ class ScheduleErrorsTest {
     }
 
     @Test
-    void anEventOfAnotherForm() {
+    void malformedEvent() {
         refused(HEAD + "\n\ndeliver n1 -> n2 x\n", "8: expected the form 'deliver n1 -> n2 MESSAGE #1'");
         refused(HEAD + "\n# why\ncommand c1 -> n1 \\q\n", "8: a backslash must be followed by");
     }
@@ -174,7 +174,7 @@ class ScheduleErrorsTest {
     }
 
     @Test
-    void aFileThatIsNotThere(@TempDir Path folder) {
+    void missingFile(@TempDir Path folder) {
         assertThrows(NoSuchFileException.class, () -> ScheduleFormat.read(folder.resolve("none"), Faults.VOCABULARY));
     }
 }

@@ -102,7 +102,7 @@ class ScheduleFormatTest {
     }
 
     @Test
-    void anEmptyCommentIsItsMarkAlone() {
+    void emptyCommentIsWrittenAsABareMarker() {
         String text = ScheduleFormat.write(new Schedule(Header.of("toy", 1, 1), List.of()), List.of("a", "", "b"));
         assertTrue(text.endsWith("\n\n# a\n#\n# b\n"), text);
     }
@@ -114,7 +114,7 @@ class ScheduleFormatTest {
     }
 
     @Test
-    void randomSchedulesComeBack() throws ScheduleException {
+    void randomSchedulesRoundTrip() throws ScheduleException {
         Rng rng = new Rng(2);
         for (int i = 0; i < 300; i++) {
             Schedule schedule = draw(rng);

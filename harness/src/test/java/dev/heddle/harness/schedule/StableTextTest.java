@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class StableTextTest {
     @Test
-    void identityHashesAndLambdaNumbersGo() {
+    void removesIdentityHashesAndLambdaNumbers() {
         assertEquals("got java.lang.Object", StableText.of("got " + new Object()));
         assertEquals("a.B$$Lambda", StableText.of("a.B$$Lambda$14/0x00000008000c4000@7ef20235"));
         assertEquals("[I", StableText.of("[I@7ef20235"));
@@ -19,7 +19,7 @@ class StableTextTest {
     }
 
     @Test
-    void aToStringThatThrowsIsSaid() {
+    void exceptionInToStringIsReported() {
         Object broken = new Object() {
             @Override
             public String toString() {

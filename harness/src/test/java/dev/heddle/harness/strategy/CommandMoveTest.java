@@ -14,7 +14,7 @@ class CommandMoveTest {
     private static final int NODES = 4;
     private static final int EXECUTIONS = 50;
     private static final int COMMANDS = 40;
-    /** Clients that return to whoever says yes. */
+    /** A workload whose clients return to the node that answered yes. */
     private static final Workload ASKING = new Workload() {
         @Override
         public String next(int count, Rng rng) {
@@ -29,7 +29,7 @@ class CommandMoveTest {
 
     private final Bench bench = Bench.up(NODES, NetworkKind.FIFO);
 
-    /** The share of commands, over many executions, that go to n3. */
+    /** Returns the fraction of commands sent to n3 over many executions. */
     private double shareOfN3(Workload workload) {
         int toN3 = 0;
         for (int execution = 0; execution < EXECUTIONS; execution++) {
@@ -49,14 +49,14 @@ class CommandMoveTest {
     }
 
     @Test
-    void anyNodeIsAskedAsLongAsNobodyServes() {
+    void clientsPickAnyNodeUntilServed() {
         answer("n3", "no");
         assertEquals(0.25, shareOfN3(ASKING), 0.05);
     }
 
-    /** By a chance that is each execution's own, half on average; the rest goes to any node. */
+    /** The probability is drawn per execution and averages one half. Other commands go to a random node. */
     @Test
-    void clientsReturnToWhoeverServedLast() {
+    void clientsReturnToTheLastServingNode() {
         answer("n2", "yes");
         answer("n3", "yes");
         answer("n4", "no");
@@ -71,14 +71,14 @@ class CommandMoveTest {
     }
 
     @Test
-    void nobodyReturnsToANodeThatIsDown() {
+    void clientsDoNotReturnToACrashedNode() {
         answer("n3", "yes");
         bench.follow("crash n3");
         assertEquals(0, shareOfN3(ASKING));
     }
 
     @Test
-    void onlyThoseThatClientsAddressAreAsked() {
+    void commandsGoOnlyToClientFacingNodes() {
         Workload toN3 = new Workload() {
             @Override
             public String next(int count, Rng rng) {
@@ -95,7 +95,7 @@ class CommandMoveTest {
         assertEquals(0, new CommandMove(toN3, 1).allow(1).count(bench.world), "it is down, and no other will do");
     }
 
-    /** Without a say in it, no draw is spent: executions are what they were. */
+    /** A workload without leaders consumes no extra random numbers, so its executions are unaffected. */
     @Test
     void aWorkloadWithoutLeadersDrawsNothingMore() {
         answer("n3", "yes");

@@ -63,7 +63,7 @@ class FindingTest {
         assertNull(resolve(STRICT, "run n1 j#1", bench));
     }
 
-    /** The set of timers is unordered inside; the earliest is the one armed first. */
+    /** Timers are stored unordered, but the lookup must return the timer that was armed first. */
     @Test
     void theEarliestOfEqualTimersIsTheOneArmedFirst() {
         Bench bench = Bench.up(1, NetworkKind.FIFO);
@@ -76,7 +76,7 @@ class FindingTest {
     }
 
     @Test
-    void onFifoOnlyTheHeadOfALineIsPossible() {
+    void onFifoOnlyTheChannelHeadIsDeliverable() {
         Bench bench = Bench.up(2, NetworkKind.FIFO);
         Pending head = bench.send("n1", "n2", "a");
         bench.send("n1", "n2", "b");
@@ -85,7 +85,7 @@ class FindingTest {
     }
 
     @Test
-    void whatIsBehindACutIsNotPossible() {
+    void deliveryOverACutLinkIsImpossible() {
         Bench bench = Bench.up(2, NetworkKind.UDP);
         bench.send("n1", "n2", "a");
         bench.cut("n1", "n2");
@@ -105,7 +105,7 @@ class FindingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"drop", "duplicate"})
-    void noNetworkTouchesWhatIsWithinANodeOrLossless(String verb) {
+    void networkFaultsSpareLocalAndLosslessMessages(String verb) {
         Bench bench = Bench.up(2, NetworkKind.UDP);
         bench.send("n1", "n1/x", "within");
         bench.sendLossless("n1", "n2", "notice");
@@ -151,7 +151,7 @@ class FindingTest {
                 "partition n1 | n9", "partition n1 | n1 n2", "command c1 -> n9 x", "crash n1/x",
                 "deliver n9 -> n1 a #1", "run n9 j#1"
             })
-    void strangersAreNotPossible(String line) {
+    void eventsWithUnknownNamesAreImpossible(String line) {
         Bench bench = Bench.up(2, NetworkKind.FIFO);
         bench.at("n1/x");
         assertNull(resolve(LENIENT, line, bench));
@@ -168,9 +168,9 @@ class FindingTest {
         assertNull(resolve(STRICT, "reset n1 -> n2", Bench.up(2, NetworkKind.UDP)));
     }
 
-    /** Whatever a strategy can choose has a name by which a strict replay finds the same action. */
+    /** Strict replay can resolve every action that a strategy can choose. */
     @Test
-    void whatAMoveOffersIsFoundByItsName() {
+    void everyOfferedActionCanBeResolved() {
         for (NetworkKind network : NetworkKind.values()) {
             Bench bench = Bench.up(3, network);
             bench.send("n1", "n2", "a");

@@ -93,7 +93,7 @@ class MixTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {-1, Double.NaN, Double.POSITIVE_INFINITY, 1e10})
-    void aWeightThatIsNoneIsRefused(double weight) {
+    void invalidWeightIsRejected(double weight) {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new FuzzSettings(Workload.NONE, 0, -1, Set.of(), Map.of("crash", weight)));

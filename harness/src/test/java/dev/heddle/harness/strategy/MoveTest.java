@@ -42,7 +42,7 @@ class MoveTest {
     }
 
     @Test
-    void onFifoTheHeadOfEachLineCanBeDelivered() {
+    void onFifoEachChannelHeadIsDeliverable() {
         Bench bench = Bench.up(2, NetworkKind.FIFO);
         bench.send("n1", "n2", "a");
         bench.send("n1", "n2", "b");
@@ -117,7 +117,7 @@ class MoveTest {
     }
 
     @Test
-    void ofTwoNodesNoneIsSevered() {
+    void noLinkIsSeveredInATwoNodeCluster() {
         assertEquals(List.of("-", "-"), offers("sever", Bench.up(2, NetworkKind.UDP)));
     }
 

@@ -55,7 +55,7 @@ class RandomStrategyTest {
 
     @ParameterizedTest
     @EnumSource(NetworkKind.class)
-    void theSameSeedGivesTheSameEventsAndAnotherOthers(NetworkKind network) {
+    void seedDeterminesTheEvents(NetworkKind network) {
         Set<List<Event>> all = new HashSet<>();
         for (long seed = 0; seed < 20; seed++) {
             List<Event> events = events(TARGET.settings(network), network, seed);
@@ -75,7 +75,7 @@ class RandomStrategyTest {
     }
 
     @Test
-    void withoutFaultsNothingComesFromOutsideButBootsAndCommands() {
+    void withoutFaultsOnlyBootsAndCommandsAreExternal() {
         FuzzSettings calm = new FuzzSettings(TARGET.workload(), 2, -1, Set.of(), Map.of());
         for (long seed = 0; seed < 20; seed++) {
             for (Event e : events(calm, NetworkKind.UDP, seed)) {
@@ -105,7 +105,7 @@ class RandomStrategyTest {
     }
 
     @Test
-    void theNumberOfCommandsIsTheUsersWhereGiven() {
+    void honorsTheConfiguredCommandCount() {
         FuzzSettings four =
                 new FuzzSettings(TARGET.workload(), 1, 4, Set.of(), Map.of("command", 1000.0));
         List<Event> events = events(four, NetworkKind.FIFO, 5);
@@ -124,7 +124,7 @@ class RandomStrategyTest {
     }
 
     @Test
-    void weightsSteer() {
+    void weightsBiasTheChoice() {
         FuzzSettings onlyTimers =
                 new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of("deliver", 0.0, "task", 0.0, "timer", 1.0));
         List<Event> events = events(onlyTimers, NetworkKind.FIFO, 1);
@@ -132,7 +132,7 @@ class RandomStrategyTest {
         assertNotEquals(3, events.size());
     }
 
-    /** Cuts and heals among nodes that have nothing to say to each other would never end. */
+    /** Otherwise the strategy would cut and heal links between idle nodes forever. */
     @Test
     void endsWhenNothingCanHappenButFaultsOfTheNetwork() {
         Bench bench = new Bench(3, NetworkKind.FIFO, Timing.ASYNCHRONOUS);

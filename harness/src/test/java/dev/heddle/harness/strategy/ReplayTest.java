@@ -49,7 +49,7 @@ class ReplayTest {
     }
 
     @Test
-    void strictShowsAThousandOfWhatIsPendingAtMost() {
+    void strictListsAtMostAThousandPendingActions() {
         StrictReplay strict = new StrictReplay(Script.events("boot n1\nboot n2\ncrash n9\n"));
         bench.apply(strict.choose(bench.world));
         bench.apply(strict.choose(bench.world));

@@ -26,13 +26,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A world of nodes n1, n2, … without any behavior, and a log of what reached them. */
+/** A world of passive nodes n1, n2, … that logs everything they receive. */
 public final class Bench {
     public final World world;
     public final List<String> log = new ArrayList<>();
-    /** What a node does when it is stopped. */
+    /** Called when a node is stopped. */
     public Consumer<Node> onStop = node -> {};
-    /** What a node shows of its state. */
+    /** Supplies the view of a node's state. */
     public Function<Node, NodeView> view = node -> null;
 
     public Bench(int nodes, NetworkKind network, Timing timing) {
@@ -44,7 +44,7 @@ public final class Bench {
         world.connect(new Idle());
     }
 
-    /** One with every node up. */
+    /** Returns a bench with all nodes booted. */
     public static Bench up(int nodes, NetworkKind network) {
         Bench bench = new Bench(nodes, network, Timing.ASYNCHRONOUS);
         bench.boot();
@@ -60,7 +60,7 @@ public final class Bench {
         return world.node(name);
     }
 
-    /** An endpoint by its name: a node, a child such as {@code n1/log}, or a client. */
+    /** Returns the named endpoint: a node, a child such as {@code n1/log}, or a client. */
     public Endpoint at(String name) {
         int slash = name.indexOf('/');
         Node node = world.node(slash < 0 ? name : name.substring(0, slash));
@@ -73,7 +73,7 @@ public final class Bench {
         return letter;
     }
 
-    /** Sends a letter that is handled in some way. */
+    /** Sends a message with the given handler. */
     public Letter send(String from, String to, String text, Runnable handler) {
         Letter letter = new Letter(at(from), at(to), text, l -> {
             world.port().enters();
@@ -83,7 +83,7 @@ public final class Bench {
         return letter;
     }
 
-    /** Makes happen what a line says; false where that is not possible. */
+    /** Executes a schedule line. Returns false if the event is not possible. */
     public boolean follow(String line) {
         Action action = Match.EXACT.find(Faults.VOCABULARY.parse(line), world);
         if (action != null) {
@@ -92,7 +92,7 @@ public final class Bench {
         return action != null;
     }
 
-    /** The last event, as its line. */
+    /** Returns the schedule line of the last event. */
     public String last() {
         List<Event> events = world.history().events();
         return events.get(events.size() - 1).line();
@@ -120,12 +120,10 @@ public final class Bench {
         world.apply(action);
     }
 
-    /** The network loses a message. */
     public void drop(Message message) {
         world.apply(Match.EXACT.find(new Drop(message.envelope()), world));
     }
 
-    /** The network sends a message once more. */
     public void duplicate(Message message) {
         world.apply(Match.EXACT.find(new Duplicate(message.envelope()), world));
     }
@@ -146,7 +144,7 @@ public final class Bench {
         world.apply(new PartitionFault.Heal(from, to));
     }
 
-    /** What could be delivered now, as lines, channel by channel. */
+    /** Returns the deliverable messages as lines, ordered by channel. */
     public List<String> deliverable() {
         List<String> lines = new ArrayList<>();
         for (int c = 0; c < world.channelCount(); c++) {
@@ -158,7 +156,7 @@ public final class Bench {
         return lines;
     }
 
-    /** Delivers what can be delivered, the first choice each time, until there is nothing left. */
+    /** Delivers the first deliverable message until none is left. */
     public void deliverAll() {
         while (world.channelCount() > 0) {
             world.apply(world.channel(0).get(0));

@@ -1,11 +1,10 @@
 package dev.heddle.harness.toy;
 
-/** The defects of the toy. */
+/** The seeded bugs of the toy target. */
 public enum Bug {
-    /** It keeps its promises. */
     NONE,
-    /** A candidate that has no other vote yet votes for another one as well: two leaders, by the order of messages. */
+    /** A candidate with only its own vote also votes for a rival, so some message orders elect two leaders. */
     VOTES_TWICE,
-    /** A vote is answered before it is synced: two leaders, by a crash at the wrong moment. */
+    /** A vote is granted before it is synced, so a crash can lead to two leaders. */
     FORGETS
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class Letter extends Message {
     private final String text;
     private final boolean lossless;
-    /** The operation that a node does something for. */
+    /** The client operation on whose behalf a node sent this message. */
     private final int behalf;
     private final Consumer<Letter> receiver;
 
@@ -32,12 +32,12 @@ public final class Letter extends Message {
         this.receiver = receiver;
     }
 
-    /** One that no network loses. */
+    /** Returns a message that the network cannot lose. */
     public static Letter lossless(Endpoint from, Endpoint to, String text, Consumer<Letter> receiver) {
         return new Letter(from, to, text, true, Response.NO_OPERATION, receiver);
     }
 
-    /** The operation that it is about: a client's own, or the one that it was sent on behalf of. */
+    /** Returns the client operation that this message starts or was sent on behalf of. */
     int about() {
         return operation() == Response.NO_OPERATION ? behalf : operation();
     }
@@ -47,7 +47,7 @@ public final class Letter extends Message {
         return new Letter(from(), to(), text, lossless, behalf, receiver);
     }
 
-    /** With a mark at its end. */
+    /** Corrupts the message by appending a marker. */
     @Override
     protected List<Letter> variants() {
         return Stream.of("!", "?").map(mark -> new Letter(from(), to(), text + mark, lossless, behalf, receiver))

@@ -5,7 +5,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** No exception leaves a handler. */
+/** An invariant that fails if a handler throws. */
 public final class NothingThrown implements Invariant {
     @Override
     public String id() {

@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** Whoever led once is the only one that ever leads. */
+/** An invariant that at most one node ever becomes leader. */
 public final class OneLeader implements Invariant {
     @Override
     public String id() {

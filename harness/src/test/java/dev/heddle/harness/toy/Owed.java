@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Something that a fair end owes; what the monitor was asked at the end stands in the violation.
+ * A liveness property that must hold after a fair end.
  *
- * @param come whether it has come
+ * @param come tests whether the property holds
  */
 public record Owed(Predicate<Cluster> come) implements Invariant {
-    /** A leader. */
+    /** Returns the property that some node is leader. */
     public static Owed leader() {
         return new Owed(cluster -> {
             for (int node = 0; node < cluster.size(); node++) {

@@ -6,28 +6,28 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import java.util.List;
 
-/** Schedules as the lines of their events. */
+/** Converts between events and schedule lines. */
 public final class Script {
     private Script() {}
 
-    /** The events of the lines. */
+    /** Parses one event per line. */
     public static List<Event> events(String lines) {
         return lines.lines().filter(l -> !l.isBlank()).map(Faults.VOCABULARY::parse).toList();
     }
 
-    /** A schedule of three nodes with seed 7. */
+    /** Returns a schedule with three nodes and seed 7. */
     public static Schedule schedule(String lines) {
         return new Schedule(Header.of("toy", 3, 7), events(lines));
     }
 
-    /** The lines of the events. */
+    /** Formats one event per line. */
     public static String lines(List<Event> events) {
         StringBuilder out = new StringBuilder();
         events.forEach(e -> out.append(e.line()).append('\n'));
         return out.toString();
     }
 
-    /** An order of messages by which {@link Bug#VOTES_TWICE} makes n1 and n2 lead, on three nodes. */
+    /** A three-node schedule in which {@link Bug#VOTES_TWICE} makes both n1 and n2 leader. */
     public static final String TWO_LEADERS = """
             boot n1
             boot n2

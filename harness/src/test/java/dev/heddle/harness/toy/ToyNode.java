@@ -66,10 +66,7 @@ final class ToyNode implements NodeView {
         }
     }
 
-    /**
-     * Runs a handler; the first failure of the disk is the end of the node, an exception costs what it was to
-     * handle.
-     */
+    /** Runs a handler. A disk failure disables the node; an injected exception aborts only this handler. */
     private void handle(Runnable handler) {
         if (broken) {
             return;

@@ -19,15 +19,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The toy, configured.
+ * A configured toy target.
  *
- * @param onStart runs whenever a node starts, for tests that need a node which misbehaves
- * @param claimSuffix ends the text of each claim, for tests that need state which leaks
+ * @param onStart runs whenever a node starts, for tests that need a misbehaving node
+ * @param claimSuffix supplies a suffix for each claim, for tests that need leaked state
  */
 public record ToyTarget(List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix)
         implements Target {
 
-    /** A toy of so many nodes. */
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
         return new ToyTarget(names, bug, (port, node) -> {}, () -> "");
@@ -46,7 +45,7 @@ public record ToyTarget(List<String> nodes, Bug bug, BiConsumer<World, Node> onS
         return List.of(new OneLeader(), new NothingThrown());
     }
 
-    /** {@code put 0}, {@code put 1}, … */
+    /** Returns the workload {@code put 0}, {@code put 1}, … */
     @Override
     public Workload workload() {
         return new Workload() {
@@ -72,7 +71,7 @@ public record ToyTarget(List<String> nodes, Bug bug, BiConsumer<World, Node> onS
         return Faults.of(NetworkKind.FIFO);
     }
 
-    /** What a fuzzing strategy may do to it, with weights and commands drawn. */
+    /** Returns fuzz settings with random weights and commands. */
     public FuzzSettings settings(NetworkKind network) {
         return new FuzzSettings(workload(), clients(), -1, Faults.of(network), Map.of());
     }

@@ -27,7 +27,7 @@ class ApplicationLogTest {
     }
 
     @Test
-    void whatDiffersFromRunToRunIsLeftOut() {
+    void nondeterministicTextIsOmitted() {
         log.record(true);
         log.add("INFO", "com.example.Order@1f2e3d", null);
         assertEquals(List.of("INFO com.example.Order"), texts());

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BlockedReasonTest {
     private final Bench bench = new Bench(3, NetworkKind.FIFO, Timing.ASYNCHRONOUS);
 
-    /** n1 and n2 are up, n3 never was; of two messages the second waits behind the first; n2 to n1 is cut. */
+    /** Boots n1 and n2 but not n3, queues two messages on one channel, and cuts the link from n2 to n1. */
     BlockedReasonTest() {
         bench.follow("boot n1");
         bench.follow("boot n2");
@@ -41,14 +41,14 @@ class BlockedReasonTest {
         "throw n2 during deliver n1 -> n2 b #1 | it waits behind: deliver n1 -> n2 a #1",
         "fire n1 t #1               | n1 has no such timer pending",
         "run n3 t#1                 | n3 was never booted"})
-    void saysWhatStandsInTheWay(String line, String expected) {
+    void explainsWhyAnEventIsBlocked(String line, String expected) {
         ReplayableEvent event = (ReplayableEvent) Faults.VOCABULARY.parse(line);
         assertNull(event.find(bench.world, Match.EXACT));
         assertEquals(expected, event.hindrance(bench.world));
     }
 
     @Test
-    void aCrashedNodeIsDownAndACutWayIsCut() {
+    void reportsCrashedNodesAndCutLinks() {
         Bench udp = new Bench(2, NetworkKind.UDP, Timing.ASYNCHRONOUS);
         udp.follow("boot n1");
         udp.follow("boot n2");

@@ -16,7 +16,7 @@ class ChannelTest {
     private final Endpoint from = new Endpoint("c1", null, 0);
     private final Endpoint to = new Endpoint("n1", new Node("n1", 0), 1);
 
-    /** A list is the model: whatever is added, removed and discarded, both hold the same. */
+    /** Compares the channel with a list under random additions, removals and discards. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void behavesAsAList(long seed) {
@@ -52,7 +52,7 @@ class ChannelTest {
     }
 
     @Test
-    void whereOrderIsKeptThereIsOneChoice() {
+    void orderedChannelOffersOneChoice() {
         Channel ordered = new Channel(from, to, true);
         Channel unordered = new Channel(from, to, false);
         assertEquals(0, ordered.choices());

@@ -15,7 +15,7 @@ import dev.heddle.harness.toy.Letter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Answers find their commands. */
+/** Responses are matched to their commands. */
 class ClientHistoryTest {
     private final Bench bench = Bench.up(2, NetworkKind.UDP);
     private final World world = bench.world;
@@ -55,7 +55,7 @@ class ClientHistoryTest {
     }
 
     @Test
-    void aDoubledCommandIsOneOperationAndADoubledMessageNone() {
+    void duplicatesCreateNoAdditionalOperations() {
         command("c1", "n1", "a");
         bench.duplicate(pending("c1", "n1"));
         Letter between = bench.send("n1", "n2", "m");

@@ -18,7 +18,7 @@ class ExecutionThreadsTest {
     private final Bench bench = Bench.up(2, NetworkKind.FIFO);
     private final List<Thread> threads = new ArrayList<>();
 
-    /** A message to n1 whose handler sleeps for a second. */
+    /** Returns a message to n1 whose handler sleeps for a second. */
     private Letter nap() {
         return bench.send("n2", "n1", "nap", () -> {
             bench.log.add("sleeps");

@@ -38,7 +38,7 @@ class FifoNetworkTest {
     }
 
     @Test
-    void aCutLosesWhatIsInFlightThatWayAndWhatIsSentOverIt() {
+    void cutLosesInFlightAndLaterMessagesInOneDirection() {
         bench.send("n1", "n2", "in flight");
         bench.send("n2", "n1", "the other way");
         bench.send("n1/x", "n2/y", "in flight between children");
@@ -75,7 +75,7 @@ class FifoNetworkTest {
     }
 
     @Test
-    void whatIsSeveredNothingHeals() {
+    void severedLinksCannotBeHealed() {
         bench.send("n1", "n2", "in flight");
         bench.apply(new Sever("n1", "n2"));
         bench.cut("n2", "n3");
@@ -95,7 +95,7 @@ class FifoNetworkTest {
     }
 
     @Test
-    void aCutCanBecomeOneForGood() {
+    void cutLinkCanBeSevered() {
         bench.cut("n1", "n2");
         assertTrue(new Sever("n1", "n2").possible(bench.world));
         bench.apply(new Sever("n1", "n2"));
@@ -105,7 +105,7 @@ class FifoNetworkTest {
     }
 
     @Test
-    void aCutTwiceIsOneCut() {
+    void cuttingIsIdempotent() {
         bench.cut("n1", "n2");
         bench.cut("n1", "n2");
         assertEquals(1, bench.world.network().cuts());
@@ -149,7 +149,7 @@ class FifoNetworkTest {
     }
 
     @Test
-    void noNetworkLosesWhatIsLossless() {
+    void losslessMessagesAreNeverLost() {
         bench.sendLossless("n1", "n2", "before");
         bench.cut("n1", "n2");
         bench.sendLossless("n1", "n2", "during");
@@ -184,7 +184,7 @@ class FifoNetworkTest {
     }
 
     @Test
-    void onlyWhatIsUnderWayBetweenNodesIsExposed() {
+    void onlyMessagesBetweenNodesAreExposedToFaults() {
         Letter between = bench.send("n1", "n2", "a");
         assertTrue(between.exposed());
         assertFalse(bench.send("n1", "n1/x", "b").exposed());

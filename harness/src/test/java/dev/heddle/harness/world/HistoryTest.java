@@ -63,7 +63,7 @@ class HistoryTest {
     }
 
     @Test
-    void occurrencesAreCountedPerLineAndTextAndInTheOrderOfBirths() {
+    void occurrencesAreCountedPerChannelAndTextInSendOrder() {
         Bench bench = Bench.up(2, NetworkKind.UDP);
         List<Pending> all = List.of(
                 bench.send("n1", "n2", "a"),
@@ -79,7 +79,7 @@ class HistoryTest {
                 List.of(1, 1, 2, 1, 1, 1, 2, 1, 3), all.stream().map(Pending::occurrence).toList());
     }
 
-    /** A crash does not start the counting over: an occurrence names one thing in the whole execution. */
+    /** A crash does not reset the count, so occurrence numbers are unique within an execution. */
     @Test
     void occurrencesGoOnAfterARecovery() {
         Bench bench = Bench.up(2, NetworkKind.FIFO);
@@ -92,7 +92,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatIsLostAtOnceCountsAsSent() {
+    void immediatelyLostMessageCountsAsSent() {
         Bench bench = Bench.up(2, NetworkKind.FIFO);
         bench.cut("n1", "n2");
         bench.send("n1", "n2", "a");
@@ -100,7 +100,7 @@ class HistoryTest {
         assertEquals(2, bench.send("n1", "n2", "a").occurrence());
     }
 
-    /** Asked in any order and at any time, walking back gives what counting in one pass gives. */
+    /** Lazily computed occurrence numbers match a single counting pass, in any query order. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void walkingBackAgreesWithCounting(long seed) {
@@ -174,7 +174,7 @@ class HistoryTest {
     }
 
     @Test
-    void aLongTextIsCutAndStillToldFromOthers() {
+    void truncatedTextsRemainDistinct() {
         Bench bench = Bench.up(1, NetworkKind.FIFO);
         String text = "x".repeat(200_000) + "a";
         Job one = bench.submit("n1", text);
@@ -185,7 +185,7 @@ class HistoryTest {
         assertEquals(1, two.occurrence());
     }
 
-    /** A walk stops at the next equal thing that knows its number, so that following a schedule stays linear. */
+    /** The backward scan stops at the first equal item with a known number, which keeps replay linear. */
     @Test
     void aWalkDoesNotGoBackFurtherThanItMust() {
         Bench bench = Bench.up(2, NetworkKind.FIFO);

@@ -59,7 +59,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void eachIncarnationDrawsOtherNumbersAndTheSameInEveryRun() {
+    void randomValuesDifferByIncarnationButNotByRun() {
         bench.boot();
         long first = bench.node("n1").random().nextLong();
         long other = bench.node("n2").random().nextLong();
@@ -76,7 +76,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void aNodeThatIsDownIsMute() {
+    void nodeThatIsDownHasNoEffects() {
         bench.boot();
         Endpoint endpoint = bench.node("n1").endpoint();
         bench.onStop = node -> {
@@ -97,7 +97,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void tasksRunOnceAndGoWithTheirNode() {
+    void tasksRunOnceAndAreLostInACrash() {
         bench.boot();
         bench.apply(bench.submit("n1", "a"));
         bench.submit("n1/x", "b");
@@ -108,7 +108,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void whoActedIsKnownAfterEachStep() {
+    void actingNodeIsKnownAfterEachStep() {
         bench.boot();
         assertEquals(1, world.acted());
         bench.apply(bench.send("n2", "n1", "a"));
@@ -137,7 +137,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void theFirstFailureAndTheFirstUncontrolledBehaviorCountAndOneLastsForAStepTheOtherForTheRun() {
+    void keepsFirstFailurePerStepAndFirstUncontrolledBehaviorPerRun() {
         bench.boot();
         Failure one = new Failure(0, "n1", new IllegalStateException("one"));
         UncontrolledBehavior first = new UncontrolledBehavior("first", "", new Throwable());
@@ -159,7 +159,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void aFailureOfNobodyCounts() {
+    void failureWithoutANodeIsRecorded() {
         bench.boot();
         Failure failure = new Failure(-1, "infrastructure", new IllegalStateException());
         world.port().failed(failure);
@@ -200,7 +200,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void aResetIsAsGoodAsNew() {
+    void resetRestoresTheInitialState() {
         bench.boot();
         bench.send("n1", "n2", "a");
         bench.arm("n1", "t", World.EPOCH_NANOS + 5);
@@ -220,7 +220,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void whatIsReadCannotBeChanged() {
+    void returnedCollectionsAreUnmodifiable() {
         bench.boot();
         bench.submit("n1", "j");
         assertThrows(UnsupportedOperationException.class, () -> world.tasks().clear());
@@ -229,7 +229,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void nothingIsBornTwice() {
+    void actionCannotBeRegisteredTwice() {
         bench.boot();
         Letter letter = bench.send("n1", "n2", "a");
         String message =
@@ -249,7 +249,7 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void thereMustBeNodesAndTheyMustDiffer() {
+    void requiresNodesWithDistinctNames() {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new WorldOptions(List.of(), NetworkKind.FIFO, Timing.ASYNCHRONOUS, Duration.ZERO));
@@ -271,9 +271,9 @@ class NodeLifecycleTest {
         assertTrue(bench.world.calm());
     }
 
-    /** Whoever asks a node that is not there is not answered, and nobody is to blame. */
+    /** A command to a node that has not booted gets no response, which is not the target's fault. */
     @Test
-    void anExecutionInWhichANodeIsAskedBeforeItBootsIsNotCalm() {
+    void executionWithACommandBeforeBootIsNotCalm() {
         Bench bench = new Bench(2, NetworkKind.FIFO, Timing.ASYNCHRONOUS);
         bench.apply(new Command("c1", "n1", "a"));
         assertFalse(bench.world.calm());

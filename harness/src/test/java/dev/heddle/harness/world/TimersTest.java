@@ -34,7 +34,7 @@ class TimersTest {
     }
 
     @Test
-    void inOrderedTimingTheEarliestFiresAndOfSeveralTheOneArmedFirst() {
+    void orderedTimingFiresByDeadlineThenArmingOrder() {
         Bench bench = bench(Timing.ORDERED);
         bench.arm("n1", "c", START + 300);
         bench.arm("n2", "a", START + 100);
@@ -48,7 +48,7 @@ class TimersTest {
     }
 
     @Test
-    void inOrderedTimingOnlyTheOwnerOfTheEarliestHasOneToFire() {
+    void orderedTimingEnablesOnlyTheNodeWithTheEarliestTimer() {
         Bench bench = bench(Timing.ORDERED);
         Alarm first = bench.arm("n1", "a", START + 100);
         bench.arm("n2", "b", START + 200);
@@ -100,7 +100,7 @@ class TimersTest {
     }
 
     @Test
-    void whatAnActorSentToItselfBeforeItArmedATimerComesFirst() {
+    void selfMessageArrivesBeforeATimerArmedLater() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
         bench.send("n1", "n1", "own");
         Alarm alarm = bench.arm("n1", "t", START);
@@ -140,7 +140,7 @@ class TimersTest {
     }
 
     @Test
-    void theSetStaysWholeWhateverIsRemoved() {
+    void timerSetStaysConsistentAfterRemovals() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
         List<Alarm> alarms = new java.util.ArrayList<>();
         for (int i = 0; i < 100; i++) {

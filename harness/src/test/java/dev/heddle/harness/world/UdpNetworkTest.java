@@ -51,7 +51,7 @@ class UdpNetworkTest {
     }
 
     @Test
-    void theNetworkDoublesWhatACrashedNodeHadSent() {
+    void messagesFromACrashedNodeCanBeDuplicated() {
         Letter original = bench.send("n1", "n2", "a");
         bench.crash("n1");
         bench.duplicate(original);
@@ -59,7 +59,7 @@ class UdpNetworkTest {
     }
 
     @Test
-    void whatIsInFlightWaitsForTheEndOfACut() {
+    void inFlightMessagesWaitForACutToHeal() {
         bench.send("n1", "n2", "in flight");
         bench.cut("n1", "n2");
         bench.send("n1", "n2", "sent over the cut");
@@ -69,7 +69,7 @@ class UdpNetworkTest {
     }
 
     @Test
-    void whatIsInFlightWaitsForTheRecoveryOfANode() {
+    void inFlightMessagesWaitForRecovery() {
         bench.send("n1", "n2", "in flight");
         bench.send("n2", "n2/x", "within");
         bench.crash("n2");

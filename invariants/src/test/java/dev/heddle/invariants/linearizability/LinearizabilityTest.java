@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Linearizability as clients and nodes act: what is told when, and which of it counts. */
+/** Tests how the linearizability monitor treats commands, responses, refusals and retries. */
 class LinearizabilityTest {
     private final Linearizability<String> invariant = Linearizability.of(new Register()).withAnswers(
             answer -> switch (answer) {
@@ -52,7 +52,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aStaleReadIsReportedWithWhatContradictsIt() {
+    void staleReadIsReportedWithTheConflictingOperations() {
         ask(0, "put k a");
         tell(0, "ok");
         ask(1, "get k");
@@ -86,7 +86,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aRefusalThatComesTooLateIsALie() {
+    void refusingAnObservedWriteIsAViolation() {
         ask(0, "put k a");
         ask(1, "get k");
         tell(1, "a");
@@ -94,7 +94,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void afterAnAnswerOfUnknownMeaningAnythingMayBe() {
+    void ambiguousResponseLeavesTheOperationPending() {
         ask(0, "put k a");
         tell(0, "timeout");
         ask(1, "get k");
@@ -105,7 +105,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void oneCopyRefusedLeavesTheOther() {
+    void refusingOneCopyLeavesTheOtherPending() {
         ask(0, "put k a");
         ask(0, "put k a");
         tell(0, "refused");
@@ -125,7 +125,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void oneCopyRefusedTwiceLeavesTheOther() {
+    void refusingOneCopyTwiceLeavesTheOtherPending() {
         ask(0, "put k a");
         ask(0, "put k a");
         tell(0, "refused");
@@ -135,7 +135,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatWasRefusedBeforeTheRetryMayBeRefusedOnceMore() {
+    void repeatedRefusalDoesNotCancelARetry() {
         ask(0, "put k a");
         tell(0, "refused");
         ask(0, "put k a");
@@ -156,7 +156,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void ofSeveralAnswersTheFirstResultCounts() {
+    void firstOfSeveralResultsCounts() {
         ask(0, "get k");
         ask(0, "get k");
         tell(0, "none");
@@ -165,7 +165,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aCopyTakesEffectOnceMoreOnlyWhereTheSystemSaysSo() {
+    void duplicateTakesEffectAgainOnlyIfRepetitionsAreAllowed() {
         String detail = "no order of the operations on k explains the answers:"
                 + " c0 put k a -> ok [1-2], c1 put k b -> ok [3-4], c2 get k -> a [5-6]";
         twice();
@@ -186,7 +186,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatCannotBeDecidedIsCountedOnceAndNoViolation() {
+    void undecidedHistoryIsCountedOnceAndIsNotAViolation() {
         Linearizability<String> small = invariant.withBound(3);
         monitor = small.newMonitor();
         for (int i = 0; i < 4; i++) {
@@ -203,7 +203,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void itBreaksWithTheFirstAnswerThatNoOrderExplains() {
+    void failsAtTheFirstNonLinearizableResponse() {
         int broken = 0;
         for (int seed = 0; seed < 6000; seed++) {
             broken += holds(RandomHistory.of(new SplittableRandom(seed)), List.of(), invariant) ? 0 : 1;
@@ -212,12 +212,12 @@ class LinearizabilityTest {
     }
 
     @Test
-    void soItDoesWhereMuchIsPendingOrRefusedAndAnythingIsDone() {
+    void failsAtTheFirstNonLinearizableResponseWithPendingAndRefusedOperations() {
         int broken = 0;
         for (int seed = 0; seed < 20_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<Operation> history = RandomHistory.wild(random);
-            // No two times are the same.
+            // All timestamps are distinct.
             List<Operation> refused = history.stream().filter(o -> o.isPending() && random.nextInt(3) == 0)
                     .map(o -> o.answered(o.invokedAt() + 10 * (1 + random.nextInt(500)), "refused")).toList();
             broken += holds(history, refused, invariant) ? 0 : 1;
@@ -226,7 +226,7 @@ class LinearizabilityTest {
         assertTrue(broken > 5000, () -> "too few are wrong to tell");
     }
 
-    /** Whether a history holds to the end; what is said of each of its beginnings is compared with a search of it. */
+    /** Returns true if the history is linearizable. Compares the verdict on each prefix with a full search. */
     private boolean holds(List<Operation> history, List<Operation> refused, Linearizability<String> checked) {
         events.clear();
         monitor = checked.newMonitor();

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The search against textbook histories and against every permutation of random ones. */
+/** Checks the search against textbook histories, and against brute force on random histories. */
 class LinearizationSearchTest {
     private static final int BOUND = 10_000_000;
 
@@ -41,7 +41,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void nothingIsLinearizable() {
+    void emptyHistoryIsLinearizable() {
         assertEquals(LINEARIZABLE, verdict());
     }
 
@@ -64,22 +64,22 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void aStaleReadIsNone() {
+    void staleReadIsNotLinearizable() {
         assertEquals(NOT_LINEARIZABLE, verdict(put(0, 1, "a"), put(2, 3, "b"), get(4, 5, "a")));
     }
 
     @Test
-    void aLostWriteIsNone() {
+    void lostWriteIsNotLinearizable() {
         assertEquals(NOT_LINEARIZABLE, verdict(put(0, 1, "a"), get(2, 3, "none")));
     }
 
     @Test
-    void whatNobodyWroteIsNone() {
+    void readOfAnUnwrittenValueIsNotLinearizable() {
         assertEquals(NOT_LINEARIZABLE, verdict(put(0, 1, "a"), get(2, 3, "x")));
     }
 
     @Test
-    void aReadFromTheFutureIsNone() {
+    void readFromTheFutureIsNotLinearizable() {
         assertEquals(NOT_LINEARIZABLE, verdict(get(0, 1, "a"), put(2, 3, "a")));
     }
 
@@ -102,7 +102,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void theBoundIsHonest() {
+    void reportsReachingTheSearchLimit() {
         List<Operation> many = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             many.add(put(i, 100 + i, "v" + i));
@@ -123,7 +123,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void everyPermutationAgrees() {
+    void agreesWithBruteForce() {
         Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
         for (int seed = 0; seed < 6000; seed++) {
             List<Operation> history = RandomHistory.of(new SplittableRandom(seed));
@@ -133,7 +133,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void everyPermutationAgreesWhereMuchIsPendingAndAnythingIsDone() {
+    void agreesWithBruteForceOnMixedAndPendingOperations() {
         Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
         for (int seed = 0; seed < 20_000; seed++) {
             List<Operation> history = RandomHistory.wild(new SplittableRandom(seed));
@@ -142,7 +142,7 @@ class LinearizationSearchTest {
         assertTrue(counts.get(LINEARIZABLE) > 5000 && counts.get(NOT_LINEARIZABLE) > 5000, counts::toString);
     }
 
-    /** What the search says with and without knowing the reads, and the definition. */
+    /** Returns the verdict, asserting that the search matches brute force with and without knowledge of reads. */
     private static Verdict agreed(List<Operation> history) {
         Verdict expected = explained(history, Register.EMPTY, new HashSet<>()) ? LINEARIZABLE : NOT_LINEARIZABLE;
         assertEquals(expected, new LinearizationSearch<>(Model.of(new Register()), history, BOUND).run(),
@@ -156,7 +156,7 @@ class LinearizationSearchTest {
         return expected;
     }
 
-    /** The definition: some permutation of all that was answered and some that was not explains the answers. */
+    /** Returns true if some order of all completed and some pending operations explains the responses. */
     private static boolean explained(List<Operation> left, String state, Set<List<?>> tried) {
         if (left.stream().allMatch(Operation::isPending)) {
             return true;
@@ -189,7 +189,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void guessesThatNobodyAsksForAreNotTriedOutAgainAndAgain() {
+    void unobservedPendingWritesArePruned() {
         List<Operation> many = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             many.add(maybe(i, "v" + i));
@@ -202,7 +202,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void ofOperationsOfOneKindOneIsTried() {
+    void equivalentOperationsAreTriedOnce() {
         List<Operation> many = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             many.add(put(i, 100 + i, "a"));
@@ -213,7 +213,7 @@ class LinearizationSearchTest {
     }
 
     @Test
-    void whatIsSaidToBeAReadAndChangesSomethingIsRefused() {
+    void readThatChangesTheStateIsRejected() {
         Model<String> model = new Model<>(new Register(), command -> true);
         LinearizationSearch<String> search = new LinearizationSearch<>(model, List.of(put(0, 1, "a")), BOUND);
         HookError error = assertThrows(HookError.class, search::run);

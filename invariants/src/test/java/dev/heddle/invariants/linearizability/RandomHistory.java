@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Small histories of one register: right ones, and ones in which an answer was changed. */
+/** Generates small histories of one register, either correct or with an altered response. */
 final class RandomHistory {
-    /** What is done to a register; reads and writes where nothing else is said. */
+    /** The default register operations. */
     private static final List<String> READ_AND_WRITE = List.of("get", "put");
 
     private static final List<String> ANYTHING = List.of("get", "get", "put", "put", "swap", "add");
 
     private RandomHistory() {}
 
-    /** Reads and writes, most of them answered. */
+    /** Returns reads and writes, most of them completed. */
     static List<Operation> of(RandomGenerator random) {
         return of(random, READ_AND_WRITE, 6, 5);
     }
 
-    /** Operations of every kind, many of them never answered. */
+    /** Returns operations of every kind, many of them pending. */
     static List<Operation> wild(RandomGenerator random) {
         return of(random, ANYTHING, 9, 2 + random.nextInt(4));
     }
@@ -28,10 +28,10 @@ final class RandomHistory {
         List<Operation> operations = new ArrayList<>();
         String state = Register.EMPTY;
         for (int i = 0; i < size; i++) {
-            // Each takes effect at 100 i, so the intervals round these points have an order.
+            // Operation i takes effect at time 100 * i, so intervals around these points are linearizable.
             String verb = verbs.get(random.nextInt(verbs.size()));
             String command = verb + (verb.equals("get") ? " k" : " k v" + random.nextInt(3));
-            // No two times are the same.
+            // All timestamps are distinct.
             int from = 10 * (100 * i - random.nextInt(500)) + i;
             int to = 10 * (100 * i + 1 + random.nextInt(500)) + i;
             boolean answered = random.nextInt(answeredOf) > 0;

@@ -1,8 +1,8 @@
 package dev.heddle.invariants.linearizability;
 
 /**
- * Registers by name, empty at first: {@code put k v} is answered {@code ok}, {@code get k} with the value,
- * {@code swap k v} with the one before, {@code add k v} with the one that got longer.
+ * Named registers, initially empty. {@code put k v} returns {@code ok}, {@code get k} the value, {@code swap k v} the
+ * previous value, and {@code add k v} the value after appending.
  */
 final class Register implements SequentialSpec<String> {
     static final String EMPTY = "none";

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.heddle.invariants.linearizability.Steps.State;
 import org.junit.jupiter.api.Test;
 
-/** The cache of the steps of a specification. */
+/** Tests the cache of a specification's transitions. */
 class StepsTest {
     private int asked;
     private final Steps<String> steps = new Steps<>(Model.of(new SequentialSpec<>() {
@@ -37,7 +37,7 @@ class StepsTest {
     }
 
     @Test
-    void equalStatesAreOne() {
+    void equalStatesAreShared() {
         assertSame(after(steps.initial(), "put k a", "ok"), after(steps.initial(), "swap k a", null));
         assertEquals(2, steps.size());
         steps.clear();
@@ -45,7 +45,7 @@ class StepsTest {
     }
 
     @Test
-    void whatIsNotAnsweredSoLeadsNowhere() {
+    void mismatchedResponseHasNoSuccessorState() {
         assertNull(after(steps.initial(), "get k", "a"));
         assertNull(after(steps.initial(), "get k", "a"));
         assertEquals(1, asked);

@@ -66,7 +66,7 @@ class EngineExperimentTest {
             "deliver n2 -> n3 Sum{6} #1");
 
     @Test
-    void itSaysWhatWasExecutedUpToTheViolation() {
+    void reportsTheEventsUpToTheViolation() {
         Execution execution = run(Matching.EQUAL, TEN);
 
         assertEquals(TEN.events().subList(0, 8), execution.events());
@@ -75,7 +75,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void whatStandsBeforeAMessageIsDeliveredFirstWhereThatIsWanted() {
+    void earlierMessagesAreDeliveredFirstOnRequest() {
         Schedule third = schedule(2, "boot n1", "boot n2",
                 "command c1 -> n1 add 1", "command c1 -> n1 add 2", "command c1 -> n1 add 7",
                 "deliver c1 -> n1 add 7 #1");
@@ -88,7 +88,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void whatIsDeliveredFirstIsNotMetByTheFault() {
+    void faultDoesNotApplyToMessagesDeliveredFirst() {
         Schedule crashing = schedule(2, "boot n1", "boot n2",
                 "command c1 -> n1 write", "command c1 -> n1 sync", "command c2 -> n2 add 10",
                 "crash n1 during deliver c1 -> n1 sync #1 after sync 1",
@@ -101,7 +101,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void ofItsKindTheFirstIsTakenWhereNoneIsEqual() {
+    void fallsBackToTheFirstMessageOfTheSameKind() {
         Schedule other = schedule(2, "boot n1", "boot n2",
                 "command c1 -> n1 write", "command c1 -> n1 add 10", "deliver c1 -> n1 add 11 #1");
 
@@ -112,7 +112,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void anInvariantThatThrowsShowsNothing() {
+    void throwingInvariantYieldsNoViolation() {
         try (EngineExperiment experiment =
                 new EngineExperiment(n -> Relay.of(n, -1), Set.of("limit"), RunOptions.on(NetworkKind.FIFO))) {
             assertNull(experiment.run(new Candidate(TEN, Matching.EQUAL)));
@@ -120,7 +120,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void whatComesByItselfAtAFairEndIsCountedAndThenChosen() {
+    void automaticEventsOfAFairEndAreCountedAndThenScheduled() {
         Schedule settling = schedule(2,
                 "boot n1", "boot n2", "command c1 -> n1 add 12", "partition n1 | n2", "settle 10s");
 
@@ -136,7 +136,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void aTargetThatBreaksTheRulesIsSaidToDoSo() {
+    void uncontrolledBehaviorIsReported() {
         Schedule waiting = schedule(2, "boot n1", "boot n2", "command c1 -> n1 wait", "deliver c1 -> n1 wait #1");
         UncontrolledException thrown = assertThrows(UncontrolledException.class, () -> run(Matching.EQUAL, waiting));
         assertEquals("n1 waited", thrown.behavior().what());
@@ -144,7 +144,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void itTellsWhatCameOfWhat() {
+    void recordsTheCauseOfEachStep() {
         Execution execution = run(Matching.EQUAL, TEN);
 
         assertEquals(4, execution.steps().get(5).cause());
@@ -157,7 +157,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void anotherMessageOfItsKindStandsInOnlyWhereAsked() {
+    void substitutesAMessageOfTheSameKindOnlyOnRequest() {
         Schedule other = schedule(2,
                 "boot n1", "boot n2",
                 "command c1 -> n1 add 11",
@@ -190,7 +190,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void aClusterThatTheTargetRefusesShowsNothing() {
+    void unsupportedClusterYieldsNoViolation() {
         try (EngineExperiment experiment = experiment()) {
             Candidate one = new Candidate(
                     schedule(1, "boot n1", "command c1 -> n1 add 11", "deliver c1 -> n1 add 11 #1"), Matching.EQUAL);
@@ -200,7 +200,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void aClusterIsMadeSmallerAndItsNodesNamedAnew() {
+    void shrinksTheClusterAndRenamesItsNodes() {
         Minimized result = minimizer(2, 2000).run(schedule(5,
                 "boot n1", "boot n5", "boot n2", "boot n3", "boot n4",
                 "command c2 -> n4 add 4",
@@ -215,7 +215,7 @@ class EngineExperimentTest {
         Schedule smallest = result.execution().schedule();
         assertTrue(result.oneMinimal());
         assertEquals(2, smallest.header().nodes());
-        // No sum of ten comes of less: two commands to one node, and what it sends.
+        // Reaching a sum of ten takes at least two commands to one node and the messages that it sends.
         assertEquals(List.of(
                         "boot n1", "boot n2", "command c1 -> n1 add 4", "deliver c1 -> n1 add 4 #1"),
                 smallest.events().subList(0, 4).stream().map(Event::line).toList());
@@ -224,7 +224,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void oneClientIsSimplerThanTwoThoughItSendsTheSameTwice() {
+    void prefersOneClientEvenIfItRepeatsACommand() {
         Schedule smallest = minimizer(1, 500).run(schedule(2, "boot n1", "boot n2", "command c2 -> n1 add 5",
                         "deliver c2 -> n1 add 5 #1", "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #1"))
                 .execution().schedule();
@@ -235,7 +235,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void whatIsLeftCanBeFollowedToTheLetter() {
+    void resultReplaysStrictly() {
         Schedule smallest = minimizer(1, 500).run(TEN).execution().schedule();
 
         Relay target = Relay.of(smallest.header().nodes(), LIMIT);
@@ -245,7 +245,7 @@ class EngineExperimentTest {
     }
 
     @Test
-    void aTimerThatExpiresEarlyWithoutNeedJustFires() {
+    void unnecessaryEarlyExpiryBecomesAPlainFiring() {
         Execution smallest = minimizer(1, 500).run(schedule(2, "boot n1", "boot n2", "command c1 -> n1 later 6",
                         "command c2 -> n1 add 4", "deliver c1 -> n1 later 6 #1", "expire n1 late #1",
                         "deliver c2 -> n1 add 4 #1", "fire n1 late #1"))

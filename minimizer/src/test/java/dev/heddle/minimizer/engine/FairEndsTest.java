@@ -37,11 +37,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Violations that are something that never came. */
+/** Tests the minimization of liveness violations. */
 class FairEndsTest {
     private final AtomicInteger fairEnds = new AtomicInteger();
 
-    /** A node whose sum reaches four while all are up owes what nobody ever pays; it counts how often it is asked. */
+    /** A liveness property that can fail once a sum reaches four while all nodes are up. Counts the fair ends. */
     private record Debt(AtomicInteger fairEnds, IntPredicate owes) implements Invariant {
         @Override
         public String id() {
@@ -136,7 +136,7 @@ class FairEndsTest {
     }
 
     @Test
-    void whatIsNotEvenReachedIsNotRunOnceMore() {
+    void fairEndIsNotRerunForTheSameExecutedEvents() {
         Schedule without = schedule("boot n1\nboot n2\nsettle 10s\n");
         try (EngineExperiment experiment = experiment(time -> true)) {
             Execution first = experiment.run(new Candidate(RESET, Matching.EQUAL));
@@ -157,7 +157,7 @@ class FairEndsTest {
     }
 
     @Test
-    void whatIsKnownIsNoConfirmation() {
+    void confirmationDoesNotUseCachedResults() {
         UnreliableException first =
                 assertThrows(UnreliableException.class, () -> minimizer(time -> time == 1).run(RESET));
         assertTrue(first.getMessage().contains("only sometimes"), first.getMessage());

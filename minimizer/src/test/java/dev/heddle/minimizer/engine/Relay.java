@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  */
 public record Relay(List<String> nodes, long limit, int factor, String unit) implements Target {
 
-    /** One of so many nodes that is broken by a sum of the limit. */
+    /** Returns a target whose invariant fails when a sum reaches the limit. */
     public static Relay of(int nodes, long limit) {
         if (nodes < 2) {
             throw new IllegalArgumentException("a relay has two nodes at least");
@@ -34,12 +34,12 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
         return new Relay(IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList(), limit, 1, "");
     }
 
-    /** The same, where commands count twice. */
+    /** Returns a target in which commands count twice. */
     public static Relay thatDoubles(int nodes, long limit) {
         return new Relay(of(nodes, limit).nodes(), limit, 2, "");
     }
 
-    /** The same, where views write sums with a unit. */
+    /** Returns a copy whose views show sums with the given unit. */
     public Relay withUnit(String text) {
         return new Relay(nodes, limit, factor, text);
     }
@@ -102,7 +102,7 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
         }
     }
 
-    /** A timer that adds up what a message asked for. */
+    /** A timer that performs a deferred addition. */
     private static final class Late extends Timer {
         private final Text asked;
 
@@ -166,7 +166,7 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
 
             @Override
             public void stop(Node node) {
-                // Nothing but its handle is left of it.
+                // There is nothing to stop.
             }
 
             @Override
@@ -186,7 +186,7 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
 
             @Override
             public void close() {
-                // Nothing is held.
+                // There is nothing to release.
             }
         };
     }

@@ -54,7 +54,7 @@ class ExplanationTest {
     }
 
     @Test
-    void whatANodeForgotInACrashIsToldWhenItIsBack() {
+    void describesStateLostInACrashOnRecovery() {
         List<Event> events = Stream.concat(
                         SCHEDULE.events().stream(),
                         Stream.of("crash n1", "recover n1").<Event>map(Faults.VOCABULARY::parse))
@@ -91,7 +91,7 @@ class ExplanationTest {
     }
 
     @Test
-    void ofALongFairEndTheFirstAndLastStepsAreTold() {
+    void describesTheFirstAndLastStepsOfALongFairEnd() {
         List<String> lines = fairEndAfter(60);
         int settle = lines.indexOf("62. faults stop, and the system has 1s to recover.");
         assertTrue(lines.get(settle + 30).startsWith("92. "), lines.toString());
@@ -104,12 +104,12 @@ class ExplanationTest {
     }
 
     @Test
-    void aShortFairEndIsToldWhole() {
+    void describesAShortFairEndInFull() {
         assertTrue(fairEndAfter(20).stream().noneMatch(line -> line.contains("follow by rule")));
     }
 
     @Test
-    void whatReachesTheDiskIsToldWhereTheNodeCrashes() {
+    void describesDiskWritesIfTheNodeCrashes() {
         Schedule kept = commands("write1", "write2", "sync", "write3", "crash n1", "recover n1");
         run(Relay.of(2, 100), kept, seen);
         List<String> lines = account(seen.record(), Violation.of("limit", List.of("n1"), "")).lines();
@@ -128,7 +128,7 @@ class ExplanationTest {
     }
 
     @Test
-    void whatGotOntoTheDiskBeforeACrashWithinAHandlerIsTold() {
+    void describesDiskWritesBeforeACrashInAHandler() {
         run(Relay.of(2, 100), commands("write1", "command c1 -> n1 sync",
                 "crash n1 during deliver c1 -> n1 sync #1 after sync 1"), seen);
         assertEquals("6. n1 crashes after sync 1 while n1 gets sync from c1: syncs 1 record.",
@@ -136,7 +136,7 @@ class ExplanationTest {
     }
 
     @Test
-    void ofWhatTheNetworkDoesToAMessageItIsToldWhatIsOnItsWayThen() {
+    void describesMessagesInFlightAfterANetworkFault() {
         List<Event> events = Stream.concat(
                         SCHEDULE.events().subList(0, 4).stream(),
                         Stream.<Event>of(Faults.VOCABULARY.parse("duplicate n1 -> n2 Sum{4} #1")))
@@ -155,7 +155,7 @@ class ExplanationTest {
     }
 
     @Test
-    void anAnswerIsToldAndAnotherOneIsADifference() {
+    void describesAndComparesResponses() {
         List<String> lines = againstOneThatDoubles("ask", "write1");
         assertEquals("4. n1 gets ask from c1: answers c1: sum of 1.", lines.get(2));
         assertEquals(
@@ -165,7 +165,7 @@ class ExplanationTest {
     }
 
     @Test
-    void messagesThatDifferInTheirContentsOnlyAreToldWhole() {
+    void showsFullMessagesIfOnlyTheirContentsDiffer() {
         List<String> lines = againstOneThatDoubles("tell", "write1");
         assertEquals("4. n1 gets tell from c1: sends Sum to n2.", lines.get(2));
         assertEquals(List.of("- With the-bug: sends Sum{1} to n2", "- Without it: sends Sum{2} to n2"),
@@ -177,7 +177,7 @@ class ExplanationTest {
     }
 
     @Test
-    void whatHappenedIsToldAndSinceWhenTheNodesAreAsTheyAre() {
+    void describesEventsAndEachNodesLastChange() {
         run(Relay.of(2, 100), seen);
         assertEquals(
                 after(STORY,
@@ -189,7 +189,7 @@ class ExplanationTest {
     }
 
     @Test
-    void againstARightExecutionTheFirstDifferenceIsNamed() {
+    void namesTheFirstDifferenceFromACorrectExecution() {
         run(Relay.of(2, 100), seen);
         ExecutionRecorder right = new ExecutionRecorder();
         run(Relay.thatDoubles(2, 100), right);
@@ -214,7 +214,7 @@ class ExplanationTest {
     }
 
     @Test
-    void whatDoesNotHappenAtAllIsSaid() {
+    void reportsEventsThatDoNotHappen() {
         run(Relay.of(2, 100), seen);
         ExecutionRecorder right = new ExecutionRecorder();
         run(Relay.of(2, 4), right);
@@ -225,7 +225,7 @@ class ExplanationTest {
     }
 
     @Test
-    void ofWhatDidNotComeTrueTheStateIsToldThatDidNotChange() {
+    void describesTheUnchangedStateOfALivenessViolation() {
         List<Event> events = new ArrayList<>(SCHEDULE.events());
         events.add(Faults.VOCABULARY.parse("command c1 -> n1 add 5"));
         run(Relay.of(2, 100), new Schedule(SCHEDULE.header(), events), seen);

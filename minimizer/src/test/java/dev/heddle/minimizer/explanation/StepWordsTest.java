@@ -37,7 +37,7 @@ class StepWordsTest {
     }
 
     @Test
-    void aTimerIsToldIfNothingElseHappened() {
+    void timerIsMentionedIfNothingElseHappened() {
         assertEquals("sets the timer Tick", effects(new Fire("n2", "Tick", 1)));
         assertEquals("nothing changes", effects());
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class PassesTest {
     static final List<String> NODES = List.of("n1", "n2", "n3");
 
-    /** Lines of the form {@code event @node <cause}. */
+    /** Parses lines of the form {@code event @node <cause}. */
     static Execution execution(String... lines) {
         List<Event> events = new ArrayList<>();
         List<Step> steps = new ArrayList<>();
@@ -98,7 +98,7 @@ class PassesTest {
     }
 
     @Test
-    void aSweepPassesOverNoEventAfterAnAcceptance() {
+    void sweepSkipsNoEventAfterAnAcceptance() {
         for (int seed = 0; seed < 20; seed++) {
             Proposals proposals = new Singles().propose(STORY, new Rng(seed));
             List<Event> current = STORY.events();
@@ -126,20 +126,20 @@ class PassesTest {
     }
 
     @Test
-    void causalGroupsGoWithAllThatCameOfThem() {
+    void causalGroupsAreRemovedWithTheirEffects() {
         assertTrue(texts(new CausalSubtrees()).contains(
                 "boot n1; boot n2; boot n3; fire n3 T #1; crash n3; recover n3"));
     }
 
     @Test
-    void externalsGoInHalvesAndAFaultWithItsEnd() {
+    void externalsAreRemovedInHalvesAndFaultsWithTheirEnds() {
         Set<String> texts = texts(new Externals());
         assertTrue(texts.stream().noneMatch(t -> t.contains("crash") != t.contains("recover")), texts.toString());
         assertTrue(texts.stream().anyMatch(t -> !t.contains("boot") && !t.contains("crash")), texts.toString());
     }
 
     @Test
-    void aNodeGoesWithAllThatConcernsItAndTheLastTakesItsName() {
+    void removesANodeWithItsEventsAndRenamesTheLastNode() {
         Candidate candidate = all(new FewerNodes(), STORY, null).get(6);
         assertEquals(2, candidate.schedule().header().nodes());
         assertEquals("boot n2; boot n1; fire n1 T #1; crash n1; fire n2 T #1; deliver n2 -> n1 A #1; recover n1",
@@ -147,7 +147,7 @@ class PassesTest {
     }
 
     @Test
-    void twoNodesGoAtOnceAndTheLastTakesAName() {
+    void removesTwoNodesAtOnceAndRenamesTheLastNode() {
         Set<String> texts = texts(new FewerNodes());
         assertTrue(texts.contains("boot n1; fire n1 T #1; crash n1; recover n1"), texts.toString());
     }
@@ -185,7 +185,7 @@ class PassesTest {
     }
 
     @Test
-    void aFairEndIsDoneWithoutOrWithItsHealingOnly() {
+    void fairEndIsRemovedOrReplacedByAHeal() {
         Execution chosen = execution("boot n1 @n1", "settle 10s");
         Execution settled = new Execution(chosen.nodes(), chosen.schedule(), chosen.violation(), chosen.steps(),
                 List.of(Faults.VOCABULARY.parse("fire n1 T #1")));
@@ -203,7 +203,7 @@ class PassesTest {
     }
 
     @Test
-    void nothingCanBeMadeOfNothing() {
+    void mutationsOfAnEmptyExecutionAreEmpty() {
         Execution nothing = execution();
         Mutation detour = new MixedMutation(new RandomEdits(Set.of()),
                 new MixedMutation.Kind(0.3, new ReassignNodes(NODES)),
@@ -215,7 +215,7 @@ class PassesTest {
     }
 
     @Test
-    void aDetourIsTheUsualOneUnlessItIsOneOfTheOthers() {
+    void mixedMutationFallsBackToTheDefault() {
         Candidate usual = Candidate.of(STORY, List.of(), Matching.EQUAL);
         Candidate one = Candidate.of(STORY, STORY.events(), Matching.EQUAL);
         Candidate other = Candidate.of(STORY, STORY.events(), Matching.FIRST_OF_KIND);
@@ -230,7 +230,7 @@ class PassesTest {
     }
 
     @Test
-    void whatIsPostponedGoesRightBeforeWhatNeedsIt() {
+    void postponedEventMovesRightBeforeItsDependent() {
         Execution story = execution(
                 "boot n3 @n3",
                 "boot n1 @n1",
@@ -252,7 +252,7 @@ class PassesTest {
     }
 
     @Test
-    void whatIsPostponedStaysBeforeTheFairEnd() {
+    void postponedEventStaysBeforeTheFairEnd() {
         Execution story = execution("boot n1 @n1", "fire n1 T #1 @n1", "fire n2 T #1 @n2", "settle 5s");
         for (int i = 0; i < 100; i++) {
             String text = lines(new PostponeEvents().mutate(story, Rng.ofExecution(1, i)));

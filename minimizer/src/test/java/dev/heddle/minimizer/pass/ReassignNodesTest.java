@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Of {@link PassesTest#STORY}, where n2 sends A to n3 and n1, n1 answers B, and n2 then sends C. */
+/** Uses {@link PassesTest#STORY}, in which n2 sends A to n3 and n1, n1 answers B, and n2 then sends C. */
 class ReassignNodesTest {
     private static final String BOOTED = "boot n1; boot n2; boot n3; fire n3 T #1; crash n3; ";
     private static final String SENT = BOOTED + "fire n2 T #1; deliver n2 -> n3 A #1; ";
@@ -79,7 +79,7 @@ class ReassignNodesTest {
                 new Schedule(Header.of("t", 2, 1), small.events()), small.violation(), small.steps());
     }
 
-    /** Returns the changes of an execution on two nodes that need three. */
+    /** Returns the mutations of a two-node execution that add a third node. */
     private static Set<String> wider(Mutation mutation) {
         Rng rng = new Rng(1);
         List<Candidate> candidates = IntStream.range(0, 1000).mapToObj(i -> mutation.mutate(OF_TWO, rng)).toList();

@@ -70,7 +70,7 @@ class Diagram {
     this.draw();
   }
 
-  /** Sets the top of each row, and after the last row its bottom. */
+  /** Computes the top of each row and the bottom of the last row. */
   #measureRows(width) {
     const textWidth = ruler(this.narrow ? "12.5px" : "13.5px");
     this.tops = new Float64Array(this.execution.count + 2);
@@ -100,7 +100,7 @@ class Diagram {
 
   x(lane) { return this.gutter + this.gap * (lane + 0.5); }
 
-  /** Returns the middle of a row. Between two steps it is a place between their rows. */
+  /** Returns the y coordinate of a row's center. Fractional steps lie between rows. */
   y(step) {
     const number = Math.floor(step);
     const middle = n => n < 1 ? -15 : n > this.execution.count ? this.tops[this.execution.count + 1] + 15
@@ -108,7 +108,7 @@ class Diagram {
     return middle(number) + (step - number) * (middle(number + 1) - middle(number));
   }
 
-  /** Returns the step whose row is at a height. */
+  /** Returns the step at the given y coordinate. */
   #at(y) {
     let first = 1;
     let last = this.execution.count;
@@ -122,7 +122,7 @@ class Diagram {
   #drawNames(widest) {
     this.names.replaceChildren();
     this.names.setAttribute("width", this.right);
-    // Names that are wider than their lane are written upwards.
+    // Names that are wider than their lane are rotated.
     const upwards = widest + 4 > this.gap;
     const height = upwards ? Math.min(widest, 240) + 16 : 28;
     this.names.setAttribute("height", height);
@@ -346,7 +346,7 @@ class Diagram {
   }
 }
 
-/** Draws the sign of a kind of step. */
+/** Draws the symbol for a kind of step. */
 function mark(kind, x, y, relation, layer) {
   const group = svg("g", {class: `dot ${relation} ${FAULTS.has(kind) ? "fault" : ""}`}, layer);
   switch (kind) {

@@ -4,7 +4,7 @@ const data = JSON.parse(document.getElementById("data").textContent);
 const FAULTS = new Set(["crash", "cut", "sever", "partition", "reset", "drop", "duplicate", "corrupt", "throw",
   "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve"]);
 
-/** Returns the kind of a message: its text up to its contents. */
+/** Returns the kind of a message: the text before its payload. */
 function kindOf(text) {
   const end = text.search(/[{ (]/);
   return end < 0 ? text : text.slice(0, end);
@@ -69,7 +69,7 @@ class Execution {
     return this.steps[number - 1];
   }
 
-  /** Returns the message, timer or task that a step delivers or disturbs, or undefined. */
+  /** Returns the message, timer or task that a step acts on, or undefined. */
   handed(step) {
     return step.message === undefined ? undefined : this.messages[step.message];
   }
@@ -108,7 +108,7 @@ class Execution {
     return up;
   }
 
-  /** Marks each step: 1 for a cause of the given steps, 2 for a result, 3 for the steps themselves, 0 for the rest. */
+  /** Marks each step: 1 for a cause of the given steps, 2 for an effect, 3 for the steps themselves, otherwise 0. */
   relations(causes, results) {
     const marks = new Uint8Array(this.count + 1);
     this.#spread(causes, 1, marks, number => this.step(number).causes || []);
@@ -131,14 +131,14 @@ class Execution {
     }
   }
 
-  /** Returns a step; for the one with the violation, also the last steps of the nodes that violate the invariant. */
+  /** Returns the step and, if it has the violation, the last step of each violating node. */
   end(number) {
     const guilty = number === this.count && this.violation ? this.violation.nodes : [];
     const lasts = guilty.map(name => this.onLane[this.indexes.get(name)]?.at(-1));
     return [...new Set([number, ...lasts.filter(last => last !== undefined)])];
   }
 
-  /** Returns the end of a message in words, to be followed by the number of its step if it has one. */
+  /** Describes what happens to a message. The caller appends the step number, if any. */
   fate(message) {
     switch (message.fate) {
       case "delivered": return message.kind === "message" ? "arrives at step " : "runs at step ";

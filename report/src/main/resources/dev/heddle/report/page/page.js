@@ -90,7 +90,7 @@ function headline(execution) {
     .map(f => `${f.name}: ${size(f)}`).join(" · ");
 }
 
-/** Returns the words that lead to the step at which the page opens. */
+/** Returns the text that introduces the initially selected step. */
 function cause(execution) {
   if (execution.difference) { return `It first goes wrong at step ${execution.cause}`; }
   const nodes = execution.violation?.nodes.join(", ") || "any node";
@@ -98,7 +98,7 @@ function cause(execution) {
     : `Violated at step ${execution.cause}`;
 }
 
-/** Returns the number of steps of the schedule, and of those that follow by rule. */
+/** Describes the number of scheduled steps and of steps that follow automatically. */
 function size(execution) {
   const byRule = execution.steps.filter(step => step.byRule).length;
   if (execution.timed) {
@@ -109,7 +109,7 @@ function size(execution) {
 
 function counted(count, one, many) { return `${count} ${count === 1 ? one : many}`; }
 
-/** Shows the story; the middle of a long one is folded. */
+/** Shows the explanation, collapsing the middle if it is long. */
 function account(execution) {
   const list = $("account").querySelector("ol");
   const rest = $("account").querySelector("div");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 
-/** Pages looked at in one browser. Whatever a test does, nothing may go wrong in its page and nothing may leave it. */
+/** Shares one browser among tests, and asserts that pages have no errors and make no external requests. */
 abstract class Browsing {
     static final Path SCREENSHOTS = Path.of("target/screenshots");
 
@@ -36,14 +36,14 @@ abstract class Browsing {
                 () -> "it asked for " + page.requests());
     }
 
-    /** A file in a page of its own. */
+    /** Opens a file in a new page. */
     Page opened(int width, int height, Path shown) {
         file = "/" + shown.getFileName();
         page = browser.page(width, height);
         return page.open(shown);
     }
 
-    /** The page that is open. */
+    /** Returns the current page. */
     Page page() {
         return page;
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a campaign came to, as people look at it. */
+/** Tests the campaign page in a browser. */
 class CampaignInChromium extends Browsing {
     private static final String HOSTILE = "</style><img src=x onerror=alert(1)>\"'";
 
@@ -51,7 +51,7 @@ class CampaignInChromium extends Browsing {
     }
 
     @Test
-    void itShowsWhatWasReachedAndWhatNeverWas() throws IOException {
+    void showsCoveredAndUncoveredCases() throws IOException {
         Page page = campaign();
         assertEquals("One kind of violation", page.text("h1"));
         assertEquals(3, page.count("svg.growth .curve"));
@@ -66,9 +66,9 @@ class CampaignInChromium extends Browsing {
         assertEquals(HOSTILE, page.text("details li:nth-of-type(2)"));
     }
 
-    /** A curve ends at the top right, whatever it came to; what never grew lies on the ground. */
+    /** A growing curve is scaled to end at the top right. A curve that never grows stays on the x axis. */
     @Test
-    void curvesEndWhereTheyShould() throws IOException {
+    void curvesAreScaledToTheChart() throws IOException {
         Page page = campaign();
         String box = "document.querySelectorAll('svg.growth .curve')[%d].getBBox()";
         double height = page.evaluate(box.formatted(0) + ".height").number();

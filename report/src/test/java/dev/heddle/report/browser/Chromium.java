@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A headless Chromium of its own, with a fresh profile. */
+/** A headless Chromium process with a fresh profile. */
 final class Chromium implements AutoCloseable {
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
     private static final Pattern ADDRESS = Pattern.compile("DevTools listening on (ws://\\S+)");
@@ -44,7 +44,6 @@ final class Chromium implements AutoCloseable {
         socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(URI.create(address), new Ear()).join();
     }
 
-    /** Starts one. */
     static Chromium start() throws IOException {
         Path profile = Files.createTempDirectory("heddle-chromium-");
         Process process = new ProcessBuilder(executable(), "--headless=new", "--no-sandbox", "--disable-gpu",
@@ -78,7 +77,7 @@ final class Chromium implements AutoCloseable {
                 .toString();
     }
 
-    /** A new page of this size, still empty. */
+    /** Opens a blank page of the given size. */
     Page page(int width, int height) {
         String target = call(null, "Target.createTarget", "{\"url\":\"about:blank\"}").get("targetId").text();
         String session = call(null, "Target.attachToTarget", "{\"targetId\":\"" + target + "\",\"flatten\":true}")
@@ -86,7 +85,7 @@ final class Chromium implements AutoCloseable {
         return new Page(this, session, width, height);
     }
 
-    /** What a method of the protocol answers. */
+    /** Calls a DevTools protocol method and returns its result. */
     Json call(String session, String method, String parameters) {
         int id = calls.incrementAndGet();
         CompletableFuture<Json> answer = new CompletableFuture<>();
@@ -105,14 +104,14 @@ final class Chromium implements AutoCloseable {
         }
     }
 
-    /** What it has told of its own accord so far about a session, in order. */
+    /** Returns the events received so far for a session, in order. */
     List<Json> events(String session) {
         return events.stream().filter(e -> e.has("sessionId") && e.get("sessionId").text().equals(session)).toList();
     }
 
     @Override
     public void close() throws IOException {
-        // Its other processes write to the profile until they end.
+        // Child processes write to the profile until they exit.
         List<ProcessHandle> others = process.descendants().toList();
         process.destroy();
         try {
@@ -129,7 +128,7 @@ final class Chromium implements AutoCloseable {
         }
     }
 
-    /** Hears what the browser says. */
+    /** Receives messages from the browser. */
     private final class Ear implements WebSocket.Listener {
         private final StringBuilder heard = new StringBuilder();
 

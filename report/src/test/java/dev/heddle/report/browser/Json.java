@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A value as it was read: text, a number, a truth value, a list, an object or null. */
+/** A parsed JSON value: a string, number, boolean, list, object or null. */
 record Json(Object value) {
     private static final JsonFactory FACTORY = new JsonFactory();
 

@@ -8,12 +8,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** One page of a browser: what a person can do to it, and what can be seen of it. */
+/** A browser page, with methods to interact with it and inspect it. */
 final class Page {
     private static final Map<String, Integer> KEY_CODES = Map.of("ArrowDown", 40, "ArrowUp", 38, "Home", 36, "End", 35,
             "Tab", 9, "n", 78, "p", 80, "w", 87, "v", 86);
 
-    /** Least contrast of text that everybody can read (WCAG 2.1, level AA). */
+    /** The minimum contrast ratio for text (WCAG 2.1, level AA). */
     private static final double READABLE = 4.5;
 
     private final Chromium browser;
@@ -38,7 +38,7 @@ final class Page {
                 + ",\"deviceScaleFactor\":1,\"mobile\":false}");
     }
 
-    /** What the system prefers: {@code light} or {@code dark}. */
+    /** Sets the preferred color scheme: {@code light} or {@code dark}. */
     void prefer(String scheme) {
         call("Emulation.setEmulatedMedia",
                 "{\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]}");
@@ -49,7 +49,7 @@ final class Page {
         return go(file.toUri().toString());
     }
 
-    /** Opens a file, with a query so that it is not the page that is shown already, at a step. */
+    /** Opens a file at the given step. The query string forces a reload. */
     Page openAt(Path file, int step) {
         return go(file.toUri() + "?again#" + step);
     }
@@ -62,7 +62,7 @@ final class Page {
         return this;
     }
 
-    /** The value of an expression of the page's language; of a promise, what it comes to. */
+    /** Evaluates a JavaScript expression, awaiting the result if it is a promise. */
     Json evaluate(String expression) {
         String quoted = new dev.heddle.report.json.Json().put("expression", expression).put("awaitPromise", true)
                 .put("returnByValue", true).toString();
@@ -70,7 +70,7 @@ final class Page {
         try {
             answer = call("Runtime.evaluate", quoted);
         } catch (IllegalStateException navigated) {
-            // The page went away under the question; it is asked once more of the new one.
+            // The page navigated during the evaluation; retry on the new page.
             answer = call("Runtime.evaluate", quoted);
         }
         if (answer.has("exceptionDetails")) {
@@ -84,7 +84,7 @@ final class Page {
         return evaluate("document.querySelector('" + selector + "').textContent").text();
     }
 
-    /** The texts of all that a selector finds. */
+    /** Returns the text of each element that matches the selector. */
     List<String> texts(String selector) {
         List<String> texts = new ArrayList<>();
         for (Object text : (List<?>) evaluate(
@@ -98,7 +98,7 @@ final class Page {
         return (int) evaluate("document.querySelectorAll('" + selector + "').length").number();
     }
 
-    /** The numbers of the rows in sight that a selector fits. */
+    /** Returns the numbers of the visible rows that match the selector. */
     List<Integer> rows(String selector) {
         List<Integer> numbers = new ArrayList<>();
         for (Object number : (List<?>) evaluate(
@@ -125,7 +125,7 @@ final class Page {
         settle();
     }
 
-    /** Clicks into the middle of what a selector finds first. */
+    /** Clicks the center of the first element that matches the selector. */
     void click(String selector) {
         double[] at = middle(selector);
         click(at[0], at[1]);
@@ -153,12 +153,12 @@ final class Page {
         Files.write(file, Base64.getDecoder().decode(data));
     }
 
-    /** How much wider than the window it is. */
+    /** Returns how much wider the page is than the window. */
     double overflow() {
         return evaluate("document.documentElement.scrollWidth - innerWidth").number();
     }
 
-    /** What is cut off at its right, where one cannot scroll to it either: its class, its text and by how much. */
+    /** Returns the class, text and overflow of each element that is clipped on the right and cannot be scrolled. */
     List<?> cutOff() {
         return (List<?>) evaluate("""
                 [...document.body.querySelectorAll('*')].filter(e => !e.closest('.unseen, svg'))
@@ -168,7 +168,7 @@ final class Page {
                 .value();
     }
 
-    /** The texts that have too little contrast to what is behind them. */
+    /** Returns the texts that have too little contrast with their background. */
     List<?> unreadable() {
         return (List<?>) evaluate("""
                 (() => {
@@ -200,12 +200,12 @@ final class Page {
                 })()""".formatted(READABLE)).value();
     }
 
-    /** Its size in bytes when it is printed. */
+    /** Returns the size of the printed page in bytes. */
     int printed() {
         return Base64.getDecoder().decode(call("Page.printToPDF", "{}").get("data").text()).length;
     }
 
-    /** What went wrong in it: errors, uncaught exceptions, what the policy refused. */
+    /** Returns the page's errors, uncaught exceptions and content security policy violations. */
     List<String> complaints() {
         return browser.events(session).stream()
                 .filter(e -> List.of("Runtime.exceptionThrown", "Log.entryAdded", "Runtime.consoleAPICalled",
@@ -214,7 +214,7 @@ final class Page {
                 .toList();
     }
 
-    /** The addresses that it asked for. */
+    /** Returns the URLs that the page requested. */
     List<String> requests() {
         return browser.events(session).stream()
                 .filter(e -> e.get("method").text().equals("Network.requestWillBeSent"))

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The pages about the bundled Raft, as the command line writes them: about the shortest schedule known of raft-45, and
- * about a campaign. .ci/page-tests has them written first and says where they are.
+ * Tests the pages that the command line writes for the shortest known raft-45 schedule and for a Raft campaign. The
+ * script .ci/page-tests generates the pages and passes their location.
  */
 class RaftInChromium extends Browsing {
     private static final Pattern FIRST =

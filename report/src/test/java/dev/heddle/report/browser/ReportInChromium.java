@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page as people use it: it is looked at, stepped through, and given what would harm it. */
+/** Tests the report page in a browser: layout, navigation and malicious content. */
 class ReportInChromium extends Browsing {
     private static final List<String> STORY = List.of("boot n1", "boot n2", "boot n3",
             "command c1 -> n1 red", "deliver c1 -> n1 red #1",
@@ -80,7 +80,7 @@ class ReportInChromium extends Browsing {
     private static final String SHOWN = "document.getElementById('campaign').checkVisibility()";
 
     @Test
-    void itLeadsBackToTheCampaignWhereThereIsOne() throws IOException {
+    void linksToTheCampaignIfThereIsOne() throws IOException {
         story();
         assertEquals(false, page.evaluate(SHOWN).value());
         opened(390, 900, "campaign.html", recorded("minimized", STORY));
@@ -101,7 +101,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void itSaysWhatIsBrokenAndBeginsWhereItGoesWrongFirst() throws IOException {
+    void showsTheViolationAndOpensAtTheFirstWrongStep() throws IOException {
         story();
         assertEquals("load is violated", page.text("h1"));
         assertEquals("n2 has three parcels", page.text("#detail"));
@@ -115,7 +115,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void whereOnlyWhatWasSentDiffersThereIsNoTable() throws IOException {
+    void omitsTheTableIfOnlySentMessagesDiffer() throws IOException {
         Map<String, String> right = new TreeMap<>(Map.of("parcels", "0", "last", "none"));
         opened(1400, 900, recorded("minimized", STORY, new FirstDifference(PASSED_ON, "n1 gets red from c1", "the-bug",
                 false, "sends Parcel{red} to n2", "nothing changes", right)));
@@ -124,7 +124,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void itIsSteppedByKeyboard() throws IOException {
+    void supportsKeyboardNavigation() throws IOException {
         story();
         page.press("ArrowDown");
         assertEquals("12 / 19", position());
@@ -149,7 +149,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void itIsSteppedByPointerAndSlider() throws IOException {
+    void supportsPointerAndSliderNavigation() throws IOException {
         story();
         page.click("#row-5");
         assertEquals("5 / 19", position());
@@ -178,7 +178,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void whoPointsAtAnArrowSeesItsMessageAndWhoClicksKeepsIt() throws IOException {
+    void hoveringOverAnArrowShowsItsMessageAndClickingSelectsIt() throws IOException {
         story();
         page.click("#row-1");
         double[] at = page.middle("svg .message.delivered[data-message=\"4\"] .shaft");
@@ -195,7 +195,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void theStateOfEveryNodeStandsBesideTheStep() throws IOException {
+    void showsEveryNodesStateNextToTheStep() throws IOException {
         story();
         assertEquals(3, page.count(".node"));
         assertEquals("parcels1 → 211", page.text(".node.acted .changed"));
@@ -240,7 +240,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void hostileContentsStayText() throws IOException {
+    void hostileContentsAreEscaped() throws IOException {
         String hostile =
                 "</script><script>window.hacked=1</script><img src=x onerror=window.hacked=2>\"'`${1}<!--\u2028\u0000";
         String huge = "<b>" + "x".repeat(1_000_000);
@@ -276,7 +276,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void itFitsAPhoneAndAWall() throws IOException {
+    void fitsNarrowAndWideScreens() throws IOException {
         story();
         for (int width : List.of(360, 700, 1000, 2400)) {
             page.size(width, 800);
@@ -325,7 +325,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void threeThousandStepsAreNoMoreWorkThanWhatIsInSight() throws IOException {
+    void rendersOnlyTheVisibleStepsOfALongExecution() throws IOException {
         List<String> lines = new ArrayList<>(List.of("boot n1", "boot n2", "boot n3"));
         for (int i = 1; lines.size() < 3_000; i++) {
             lines.add("command c1 -> n3 " + i);
@@ -366,7 +366,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void everyStepIsOnPaper() throws IOException {
+    void printingIncludesEveryStep() throws IOException {
         List<String> lines = new ArrayList<>(List.of("boot n1", "boot n2", "boot n3"));
         for (int i = 1; i < 200; i++) {
             lines.add("command c1 -> n3 " + i);
@@ -381,7 +381,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void whoCannotSeeOrPointCanUseIt() throws IOException {
+    void isAccessibleByScreenReaderAndKeyboard() throws IOException {
         story();
         page.press("Tab");
         assertEquals("theme", page.evaluate("document.activeElement.id").text());
@@ -424,7 +424,7 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void theStoryInWordsLeadsToItsSteps() throws IOException {
+    void explanationLinksToItsSteps() throws IOException {
         story();
         page.click("#account summary");
         page.click("#account li:nth-child(1) .link");

@@ -68,7 +68,7 @@ class ExportTest {
     }
 
     @Test
-    void ofALongExecutionASequenceDiagramShowsTheEnd() {
+    void sequenceDiagramShowsTheEndOfALongExecution() {
         List<String> lines = new ArrayList<>(List.of("boot n1"));
         for (int i = 1; i <= 2_000; i++) {
             lines.add("command c1 -> n1 number " + i);
@@ -80,7 +80,7 @@ class ExportTest {
     }
 
     @Test
-    void theJsonObjectTellsEverything() {
+    void jsonExportIsComplete() {
         String json = new JsonEvents().write(PARCEL);
         assertTrue(json.startsWith("{\"heddleEvents\":1,\"target\":\"courier\",\"bugs\":[],\"network\":\"fifo\","
                 + "\"timing\":\"asynchronous\",\"seed\":\"7\",\"deliveries\":4,\"externals\":3,\"violation\":null,"

@@ -18,7 +18,7 @@ class CampaignPageTest {
     }
 
     @Test
-    void whatBrokeIsToldWithTheWayToItsPage() {
+    void violationsLinkToTheirPages() {
         String page = page(new Kind("election-safety", "n1 and n2", 12, "report.html", List.of(
                         new Form("found", "20 deliveries", "found.schedule"),
                         new Form("minimized", "7 deliveries", "minimized.schedule"))),
@@ -36,13 +36,13 @@ class CampaignPageTest {
     }
 
     @Test
-    void nothingIsBrokenWhereNothingIs() {
+    void passingCampaignShowsNoViolations() {
         assertTrue(page().contains("<body class=\"campaign passed\">"), page());
         assertTrue(page().contains("<h1>No violation</h1>"), page());
     }
 
     @Test
-    void contentsStayText() {
+    void contentsAreEscaped() {
         String page = page(new Kind("<b>", "</p><script>alert('1')</script>@sections@", 1, "x\" onclick=\"y",
                 List.of(new Form("<i>", "\"", "&\""))));
         assertFalse(page.contains("<script"), page);

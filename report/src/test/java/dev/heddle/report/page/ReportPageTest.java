@@ -63,7 +63,7 @@ class ReportPageTest {
     }
 
     @Test
-    void aReportShowsSomething() {
+    void requiresAtLeastOneExecution() {
         assertThrows(IllegalArgumentException.class, () -> new ReportPage(List.of(), "", null));
     }
 }

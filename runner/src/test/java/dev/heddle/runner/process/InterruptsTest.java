@@ -6,10 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who hears of an interrupt. */
 class InterruptsTest {
     @Test
-    void workThatBeginsAfterTheInterruptIsToldToEndAtOnce() {
+    void workStartedAfterAnInterruptIsStoppedImmediately() {
         Interrupts interrupts = new Interrupts();
         List<String> told = new ArrayList<>();
         interrupts.finished();

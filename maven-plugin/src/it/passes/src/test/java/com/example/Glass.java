@@ -2,7 +2,7 @@ package com.example;
 
 import akka.actor.AbstractActor;
 
-/** Holds three drops; a thirsty waiter forgets. */
+/** An actor that holds three drops. */
 public final class Glass extends AbstractActor {
     private final boolean spills;
     private int drops;
