@@ -24,7 +24,9 @@ final class RunQueue {
 
     /** Runs all queued work, including work that is added meanwhile. */
     void drain() {
-        runUntil(() -> false);
+        while (!waiting.isEmpty()) {
+            run(waiting.poll());
+        }
     }
 
     /** Runs queued work until the condition holds or the queue is empty. Called by work that waits. */

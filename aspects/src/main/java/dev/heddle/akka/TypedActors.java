@@ -1,5 +1,6 @@
 package dev.heddle.akka;
 
+import akka.actor.AbstractActor;
 import akka.actor.Actor;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
@@ -35,12 +36,13 @@ final class TypedActors {
      * current behavior.
      */
     static Object instance(Actor actor) {
-        return PersistentActors.state(behavior(actor));
+        Object behavior = behavior(actor);
+        return behavior == actor ? actor : PersistentActors.state(behavior);
     }
 
     /** Returns the current behavior of a typed actor, or the actor itself. */
     static Object behavior(Actor actor) {
-        if (!actor.getClass().getName().equals(ADAPTER)) {
+        if (actor instanceof AbstractActor || !actor.getClass().getName().equals(ADAPTER)) {
             return actor;
         }
         Object behavior = Internals.read(actor, "akka$actor$typed$internal$adapter$ActorAdapter$$behavior");

@@ -2,6 +2,7 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.ConnectedMajority;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
@@ -67,7 +68,7 @@ final class Convergence implements Invariant {
         return Eventually.FAIR_END;
     }
 
-    private final class Watch extends FairEndWatch {
+    private final class Watch extends FairEndWatch implements EventMonitor {
         private int leader = -1;
         private long term = -1;
         private long sinceNanos;

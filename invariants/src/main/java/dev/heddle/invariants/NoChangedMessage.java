@@ -1,8 +1,8 @@
 package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.ChangedMessage;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 
 /**
@@ -23,7 +23,7 @@ final class NoChangedMessage implements Invariant {
     }
 
     @Override
-    public Monitor newMonitor() {
+    public EventMonitor newMonitor() {
         return (cluster, acted) -> {
             ChangedMessage message = cluster.changedMessage();
             return message == null ? null : violation(message);

@@ -1,8 +1,8 @@
 package dev.heddle.invariants;
 
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
-import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
  */
 record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
     @Override
-    public Monitor newMonitor() {
+    public EventMonitor newMonitor() {
         return (cluster, acted) -> {
             for (LostMessage message : cluster.lostMessages()) {
                 if (message.reason() == reason) {

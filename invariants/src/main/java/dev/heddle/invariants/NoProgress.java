@@ -2,6 +2,7 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
@@ -47,7 +48,7 @@ final class NoProgress implements Invariant {
         return Eventually.FAIR_END + ", and either a probe (Scenario.answersAgain) or no faults";
     }
 
-    private final class Watch extends FairEndWatch {
+    private final class Watch extends FairEndWatch implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet answered = new BitSet();
         private int seen;

@@ -1,9 +1,9 @@
 package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.StableText;
@@ -30,7 +30,7 @@ final class NoUncaughtException implements Invariant {
     }
 
     @Override
-    public Monitor newMonitor() {
+    public EventMonitor newMonitor() {
         return (cluster, acted) -> check(cluster);
     }
 

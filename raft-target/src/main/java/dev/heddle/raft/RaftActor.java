@@ -4,7 +4,6 @@ import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
 import akka.actor.Props;
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
 
 /**
@@ -96,10 +95,10 @@ public final class RaftActor extends AbstractActorWithTimers {
     private void handle(Object input) {
         outbox.clear();
         RaftState before = state;
-        if (input instanceof RaftMessage message) {
-            finish(before, raft.receive(before, message, nowNanos(), outbox));
-        } else if (input instanceof RaftTimer timer) {
+        if (input instanceof RaftTimer timer) {
             finish(before, raft.expired(before, timer, nowNanos(), outbox));
+        } else if (input instanceof RaftMessage message) {
+            finish(before, raft.receive(before, message, nowNanos(), outbox));
         } else if (input instanceof ClientCommand command) {
             finishAppending(before, raft.command(before, command, nowNanos(), outbox));
         } else if (input instanceof OpenSession) {

@@ -1,6 +1,7 @@
 package dev.heddle.raft;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The immutable settings of one server's algorithm.
@@ -24,14 +25,15 @@ public record RaftSetup(String self, List<String> servers, List<String> members,
             throw new IllegalArgumentException(
                     "a cluster has at most " + MAX_SERVERS + " servers, not " + servers.size());
         }
-        if (servers.stream().distinct().count() != servers.size()) {
+        if (Set.copyOf(servers).size() != servers.size()) {
             throw new IllegalArgumentException("a server is named twice in " + servers);
         }
         if (!servers.contains(self)) {
             throw new IllegalArgumentException(self + " is not one of the servers " + servers);
         }
         if (members.isEmpty() || !servers.containsAll(members)) {
-            throw new IllegalArgumentException("the members " + members + " are not some of the servers " + servers);
+            throw new IllegalArgumentException(
+                    "the members must be a non-empty subset of the servers " + servers + ", were " + members);
         }
     }
 

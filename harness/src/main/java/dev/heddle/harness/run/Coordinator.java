@@ -150,10 +150,7 @@ public final class Coordinator implements AutoCloseable {
         if (options.checkEvery() == 1) {
             return monitors.afterStep(world.acted());
         }
-        return steps % options.checkEvery() == 0 || world.failure() != null || world.changedMessage() != null
-                || !world.lostMessages().isEmpty()
-                ? checkAll()
-                : null;
+        return steps % options.checkEvery() == 0 || monitors.stepFailed() ? checkAll() : null;
     }
 
     private Violation checkAll() {

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
@@ -22,6 +23,8 @@ final class Monitors {
     private Monitor[] monitors = {};
     /** The cluster that each monitor reads. */
     private final Cluster[] shown;
+    private final boolean[] needsEveryStep;
+    private int seenClientEvents;
 
     Monitors(List<Invariant> invariants, World world) {
         this.invariants = List.copyOf(invariants);
@@ -29,6 +32,7 @@ final class Monitors {
         judged = new boolean[invariants.size()];
         cutOffs = new long[invariants.size()];
         shown = new Cluster[invariants.size()];
+        needsEveryStep = new boolean[invariants.size()];
     }
 
     /** Replaces all monitors by new ones for the next execution. */
@@ -38,18 +42,28 @@ final class Monitors {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
             // ObservedCluster is slow, so use it only until the invariant has had something to check.
             shown[i] = judged[i] ? world : new ObservedCluster(world);
+            needsEveryStep[i] = !judged[i] || !(monitors[i] instanceof EventMonitor);
         }
+        seenClientEvents = 0;
     }
 
     /** Returns the first violation that monitors see after a step of a node, or null. */
     Violation afterStep(int acted) {
+        int clientEvents = world.clients().size();
+        boolean eventful = clientEvents > seenClientEvents || stepFailed();
+        seenClientEvents = clientEvents;
         for (int i = 0; i < monitors.length; i++) {
-            Violation violation = afterStep(i, acted);
+            Violation violation = eventful || needsEveryStep[i] ? afterStep(i, acted) : null;
             if (violation != null) {
                 return violation;
             }
         }
         return null;
+    }
+
+    /** Returns true if the last step threw an exception, or lost or changed a message. */
+    boolean stepFailed() {
+        return world.failure() != null || world.changedMessage() != null || !world.lostMessages().isEmpty();
     }
 
     private Violation afterStep(int monitor, int acted) {

@@ -10,6 +10,7 @@ import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,8 @@ final class RandomStrategy implements Strategy {
     private Mix.Weighted[] moves;
     /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
     private double[] chances;
+    /** The number of actions of each move that are possible now. */
+    private int[] counts;
     /** The actions that follow at the same moment. */
     private final Deque<Action> atOnce = new ArrayDeque<>();
     private int booted;
@@ -54,13 +57,16 @@ final class RandomStrategy implements Strategy {
         int drawn = draw();
         while (drawn >= 0 && action == null) {
             Move move = moves[drawn].move();
-            action = move.at(world, place(move, world), rng);
+            action = move.at(world, place(move, counts[drawn], world), rng);
             if (action == null) {
                 // The action is not possible after all, so another move is drawn.
                 chances[drawn] = 0;
                 drawn = draw();
             } else {
-                atOnce.addAll(move.atOnce(world, action, rng));
+                List<Action> following = move.atOnce(world, action, rng);
+                if (!following.isEmpty()) {
+                    atOnce.addAll(following);
+                }
             }
         }
         return action;
@@ -74,21 +80,22 @@ final class RandomStrategy implements Strategy {
     private void begin(World world) {
         moves = Stream.of(moves).filter(each -> Moves.exists(each.move(), world)).toArray(Mix.Weighted[]::new);
         chances = new double[moves.length];
+        counts = new int[moves.length];
         // The debugger starts strategies in the middle of an execution.
         if (world.deliveries() == 0) {
             Stream.of(moves).forEach(each -> atOnce.addAll(each.move().beforeBoot(world, rng)));
         }
     }
 
-    private int place(Move move, World world) {
-        int count = move.count(world);
+    private int place(Move move, int count, World world) {
         return move == Moves.DELIVER ? order.message(world, count) : rng.nextInt(count);
     }
 
     private void weigh(World world) {
         boolean busy = false;
         for (int i = 0; i < moves.length; i++) {
-            boolean possible = moves[i].move().count(world) > 0;
+            counts[i] = moves[i].move().count(world);
+            boolean possible = counts[i] > 0;
             chances[i] = possible ? moves[i].weight() : 0;
             busy |= possible && !moves[i].fault();
         }

@@ -212,11 +212,10 @@ public final class SimulatedTime {
         for (int i = 0; i < tasks.size(); i++) {
             first = earlier(first, tasks.get(i));
         }
-        Timer timer = timers.due();
-        first = timer == null ? first : earlier(first, timer);
+        first = timers.before(first);
         next = first;
         nextNanos = first == null ? Long.MAX_VALUE : Math.max(context.nowNanos(), dueNanos(first));
-        if (first != null && first == timer && waits(timer)) {
+        if (first instanceof Timer timer && waits(timer)) {
             next = new Expire.Expiry(timer);
         }
     }

@@ -110,9 +110,9 @@ final class Timers {
         }
     }
 
-    /** Returns the timer whose message can be handled first in simulated time, or null. */
-    Timer due() {
-        Timer first = null;
+    /** Returns the earliest timer that may fire before an event in simulated time, or else that event (may be null). */
+    Pending before(Pending event) {
+        Pending first = event;
         for (int i = 0; i < size; i++) {
             first = earlier(first, armed[i]);
         }
@@ -122,9 +122,9 @@ final class Timers {
         return first;
     }
 
-    /** Returns {@code other} if it may fire and is due earlier, otherwise {@code first}. */
-    private static Timer earlier(Timer first, Timer other) {
-        return SimulatedTime.earlier(first, other) == other && other.mayFire() ? other : first;
+    /** Returns {@code timer} if it may fire and is due earlier, otherwise {@code first}. */
+    private static Pending earlier(Pending first, Timer timer) {
+        return SimulatedTime.earlier(first, timer) == timer && timer.mayFire() ? timer : first;
     }
 
     /**

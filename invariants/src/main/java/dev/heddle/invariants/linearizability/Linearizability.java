@@ -2,6 +2,7 @@ package dev.heddle.invariants.linearizability;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
@@ -119,7 +120,7 @@ public final class Linearizability<S> implements Invariant {
         }
     }
 
-    private final class Watch implements Monitor {
+    private final class Watch implements EventMonitor {
         private final Map<String, Part<S>> parts = new HashMap<>();
         private final List<Tracked> operations = new ArrayList<>();
         private int seen;

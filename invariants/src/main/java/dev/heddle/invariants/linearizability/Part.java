@@ -43,7 +43,8 @@ final class Part<S> {
     /** Removes an operation that had no effect and checks if there is still a valid order. */
     Verdict refused(Operation operation) {
         Entry removed = history.refused(operation);
-        return removed == null ? Verdict.LINEARIZABLE : check(removed);
+        boolean ordered = removed != null && position(removed) < order.size();
+        return ordered ? check(removed) : Verdict.LINEARIZABLE;
     }
 
     /** Finds an order after a change of one operation, which may be in the current order as a guess. */
@@ -54,10 +55,7 @@ final class Part<S> {
         if (history.steps().size() > 2 * order.size() + SPARE) {
             history.steps().clear();
         }
-        int valid = 0;
-        while (valid < order.size() && order.get(valid).number() != changed.number()) {
-            valid++;
-        }
+        int valid = position(changed);
         for (int redone = 0; redone < valid; redone = Math.max(1, 2 * redone)) {
             if (search(order.subList(0, valid - redone), Math.min(MENDING, bound)) == Verdict.LINEARIZABLE) {
                 return Verdict.LINEARIZABLE;
@@ -66,6 +64,15 @@ final class Part<S> {
         Verdict verdict = search(List.of(), bound);
         undecided = verdict == Verdict.UNKNOWN;
         return verdict;
+    }
+
+    /** Returns the index of an operation in the order, or the size of the order if it is not there. */
+    private int position(Entry entry) {
+        int index = 0;
+        while (index < order.size() && order.get(index).number() != entry.number()) {
+            index++;
+        }
+        return index;
     }
 
     private Verdict search(List<Entry> prefix, int tries) {

@@ -65,12 +65,12 @@ final class ServerView implements RaftView {
     @Override
     public Set<String> members() {
         Membership present = actor.membership();
-        if (present != membership) {
-            membership = present;
+        if (present != membership && !present.equals(membership)) {
             Set<String> voters = new TreeSet<>(present.servers());
             voters.addAll(present.next());
             members = Collections.unmodifiableSet(voters);
         }
+        membership = present;
         return members;
     }
 
