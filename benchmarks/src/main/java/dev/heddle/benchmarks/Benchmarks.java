@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * {@code benchmarks/run}.
  */
 public final class Benchmarks {
-    private static final String USAGE = "usage: benchmarks/run [--json] [--time DURATION]";
+    private static final String USAGE = "usage: benchmarks/run [--json] [--time DURATION] [--only FIGURE]";
     private static final int NODES = 4;
     /** The number of deliveries per ring execution, large enough to make the startup cost negligible. */
     private static final int RING_DELIVERIES = 10_000;
@@ -33,6 +33,7 @@ public final class Benchmarks {
     private static final String SIMULATED = "simulatedEventsPerSecond";
     private static final String EXECUTIONS = "executionsPerSecond";
     private static final String REPLAYS = "replaysPerSecond";
+    private static final List<String> FIGURES = List.of(PLAIN, CONTROLLED, ON_RAFT, SIMULATED, EXECUTIONS, REPLAYS);
     private static final String ONE_JOB = "one worker";
     private static final String TWO_JOBS = "two workers";
 
@@ -42,11 +43,14 @@ public final class Benchmarks {
     public static void main(String[] args) throws IOException {
         boolean json = false;
         String time = "35s";
+        String only = null;
         for (int i = 0; i < args.length; i++) {
             if (args[i].equals("--json")) {
                 json = true;
             } else if (args[i].equals("--time") && i + 1 < args.length) {
                 time = args[++i];
+            } else if (args[i].equals("--only") && i + 1 < args.length) {
+                only = args[++i];
             } else {
                 fail(USAGE);
             }
@@ -55,10 +59,10 @@ public final class Benchmarks {
         if (nanos == 0) {
             fail("invalid duration '" + time + "': " + Durations.FORM);
         }
-        long end = WallClock.nanos() + nanos;
-        double startMillis = StartProbe.startMillis(nanos / 6);
-        Rates rates = measure(end);
-        System.out.println(json ? json(rates, startMillis) : text(rates, startMillis));
+        if (only != null && !FIGURES.contains(only)) {
+            fail("unknown figure '" + only + "' (known figures: " + String.join(", ", FIGURES) + ")");
+        }
+        System.out.println(only == null ? measureAll(nanos, json) : measureOne(only, nanos, json));
         System.exit(0);
     }
 
@@ -67,21 +71,38 @@ public final class Benchmarks {
         System.exit(2);
     }
 
-    private static Rates measure(long endNanos) {
-        RunOptions options = RunOptions.on(NetworkKind.FIFO);
+    private static String measureAll(long nanos, boolean json) throws IOException {
+        long end = WallClock.nanos() + nanos;
+        double startMillis = StartProbe.startMillis(nanos / 6);
         Rates rates = new Rates();
-        rates.add(PLAIN, new PlainRing(NODES));
-        rates.add(CONTROLLED, new ExecutionProbe(
-                target(RingScenario.class), options.withMaxDeliveries(RING_DELIVERIES), Unit.DELIVERIES));
-        rates.add(ON_RAFT, new ExecutionProbe(raft(), options, Unit.DELIVERIES));
-        rates.add(SIMULATED, new ExecutionProbe(raft(), options.withTiming(Timing.SIMULATED), Unit.EVENTS));
-        rates.add(EXECUTIONS, new ExecutionProbe(
-                raft(), options.withMaxDeliveries(EXECUTION_DELIVERIES), Unit.EXECUTIONS));
-        rates.add(REPLAYS, new ReplayProbe("raft", raft(), REPLAY_DELIVERIES));
+        FIGURES.forEach(figure -> rates.add(figure, probe(figure)));
         rates.add(ONE_JOB, new CampaignProbe("raft", Benchmarks::raft, 1));
         rates.add(TWO_JOBS, new CampaignProbe("raft", Benchmarks::raft, 2));
-        rates.measureUntil(endNanos);
-        return rates;
+        rates.measureUntil(end);
+        return json ? json(rates, startMillis).toString() : text(rates, startMillis);
+    }
+
+    /** Measures one figure. As in a campaign, the JIT compiler then sees only one target and one timing model. */
+    private static String measureOne(String figure, long nanos, boolean json) {
+        Rates rates = new Rates();
+        rates.add(figure, probe(figure));
+        rates.measureUntil(WallClock.nanos() + nanos);
+        return json ? new Json().put(figure, Math.round(rates.of(figure))).toString() : line(rates.of(figure), figure);
+    }
+
+    private static Probe probe(String figure) {
+        RunOptions options = RunOptions.on(NetworkKind.FIFO);
+        return switch (figure) {
+            case PLAIN -> new PlainRing(NODES);
+            case CONTROLLED -> new ExecutionProbe(
+                    target(RingScenario.class), options.withMaxDeliveries(RING_DELIVERIES), Unit.DELIVERIES);
+            case ON_RAFT -> new ExecutionProbe(raft(), options, Unit.DELIVERIES);
+            case SIMULATED -> new ExecutionProbe(raft(), options.withTiming(Timing.SIMULATED), Unit.EVENTS);
+            case EXECUTIONS -> new ExecutionProbe(
+                    raft(), options.withMaxDeliveries(EXECUTION_DELIVERIES), Unit.EXECUTIONS);
+            case REPLAYS -> new ReplayProbe("raft", raft(), REPLAY_DELIVERIES);
+            default -> throw new IllegalArgumentException("unknown figure " + figure);
+        };
     }
 
     static Target raft() {
@@ -94,7 +115,7 @@ public final class Benchmarks {
 
     private static Json json(Rates rates, double startMillis) {
         Json json = new Json();
-        for (String name : List.of(PLAIN, CONTROLLED, ON_RAFT, SIMULATED, EXECUTIONS, REPLAYS)) {
+        for (String name : FIGURES) {
             json.put(name, Math.round(rates.of(name)));
         }
         return json.put("jobsScaling", Json.rounded(rates.ratio(TWO_JOBS, ONE_JOB)))
