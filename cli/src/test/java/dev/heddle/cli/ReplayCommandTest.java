@@ -107,7 +107,7 @@ class ReplayCommandTest {
         assertTrue(ran.out().contains("diverged at event 5 (" + diverging + ":15)"), ran.out());
         assertTrue(ran.out().contains("expected: deliver n3 -> n1 bye #1"), ran.out());
         assertTrue(ran.out().contains("    deliver n3 -> n1 hello #1"), ran.out());
-        assertTrue(ran.out().contains("possible causes"), ran.out());
+        assertTrue(ran.out().matches("(?s).*was edited.*undo the edit.*--lenient.*possible causes.*"), ran.out());
         Map<?, ?> verdict = (Map<?, ?>)
                 ((List<?>) replay(diverging, "--json").json().get("schedules")).get(0);
         Map<?, ?> divergence = (Map<?, ?>) verdict.get("divergence");

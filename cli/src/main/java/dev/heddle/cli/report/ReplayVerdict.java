@@ -132,12 +132,16 @@ public record ReplayVerdict(
         lines.add(file + ": " + message + (result == null ? "" : figures()));
         if (result != null && result.outcome() instanceof Outcome.Diverged d) {
             lines.addAll(new DivergenceReport(source, d.divergence()).lines());
-            lines.addAll(suspects());
+            lines.add("  if the schedule was edited, that is the likely cause: an event needs the earlier events that"
+                    + " lead to it");
+            lines.add("    undo the edit, replace the event with a pending one, or skip impossible events with"
+                    + " --lenient");
+            lines.addAll(suspects("other possible causes"));
         } else if (result != null && result.outcome() instanceof Outcome.Rejected r) {
             lines.add("  fix: " + r.uncontrolled().remedy());
             r.uncontrolled().stack().forEach(line -> lines.add("  " + line));
         } else if (exit == ExitCode.DIVERGED) {
-            lines.addAll(suspects());
+            lines.addAll(suspects("possible causes"));
         }
         lines.addAll(skippedLines());
         return lines;
@@ -160,14 +164,13 @@ public record ReplayVerdict(
                 + (result.skipped() == 0 ? "" : String.format(Locale.ROOT, ", %,d skipped", result.skipped())) + ")";
     }
 
-    private static List<String> suspects() {
+    private static List<String> suspects(String heading) {
         return List.of(
-                "  possible causes:",
+                "  " + heading + ":",
                 "    the target's code, options or seeded bugs have changed since the recording",
                 "    iteration over Set.of, Map.of, or a hash set of enums or of objects without a hashCode",
                 "    a clock or random numbers reached through reflection or a JDK class",
                 "    state that outlives an execution: a static field, a cache, a file",
-                "  'audit' with this schedule names the first difference; --lenient replays without the missing"
-                        + " events");
+                "  'audit' with this schedule names the first difference");
     }
 }
