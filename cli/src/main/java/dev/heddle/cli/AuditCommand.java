@@ -4,6 +4,7 @@ import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.harness.audit.TraceComparison.Difference;
+import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -97,11 +98,11 @@ final class AuditCommand implements Callable<Integer> {
             }
             output.heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
             Audit audit = new Audit(plan, environment.freshJvm(), childArguments(header));
-            return report(audit.run(environment.opened(opened::another)), header);
+            return report(audit.run(HangGuard.open(opened::another)), header);
         }
     }
 
-    private int recordOnly(AuditPlan plan) throws Exception {
+    private int recordOnly(AuditPlan plan) {
         AuditPlan.Recorded recorded = plan.record(plan.target().target(), false, record);
         String message = recorded.failure() == null ? null : Audit.describe(recorded.failure());
         int exit = message == null

@@ -66,7 +66,7 @@ final class DebugCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() {
         if (output.json()) {
             throw new UsageException(
                     "debug is interactive and has no --json; use 'replay --json' for the result of a schedule");
@@ -89,7 +89,7 @@ final class DebugCommand implements Callable<Integer> {
     }
 
     /** Runs the session under a watchdog. The time spent waiting for input does not count. */
-    private int watched(ResolvedTarget opened, List<Event> events) throws Exception {
+    private int watched(ResolvedTarget opened, List<Event> events) {
         Heartbeat pulse = new Heartbeat();
         return HangGuard.call(() -> debug(opened, events, pulse), pulse);
     }

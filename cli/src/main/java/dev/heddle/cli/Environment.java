@@ -4,7 +4,6 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.harness.fuzz.HangGuard;
-import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.runner.FreshJvmVerifier;
 import dev.heddle.runner.ResolvedTarget;
@@ -18,7 +17,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * The environment of the commands, which tests can replace.
@@ -47,7 +45,7 @@ record Environment(
         List<String> list = new ArrayList<>(List.of("list", header.target()));
         list.addAll(classPath.arguments());
         String help = "; " + Launch.commandLine(list) + " shows them";
-        return opened(() -> ResolvedTarget.open(catalog.open(header.target(), paths), header, help));
+        return HangGuard.open(() -> ResolvedTarget.open(catalog.open(header.target(), paths), header, help));
     }
 
     /**
@@ -85,16 +83,5 @@ record Environment(
                 });
             }
         };
-    }
-
-    /** Opens a target under a watchdog, as the user's code may hang. */
-    <T> T opened(Supplier<T> opening) {
-        try {
-            return HangGuard.call(opening::get, () -> Watchdog.OPENING);
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

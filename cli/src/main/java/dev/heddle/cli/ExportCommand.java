@@ -54,7 +54,7 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() {
         classPath.check();
         if (junit.chosen() && !mermaid) {
             junit.export(file, output);

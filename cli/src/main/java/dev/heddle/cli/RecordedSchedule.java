@@ -29,7 +29,7 @@ record RecordedSchedule(ScheduleFile source, ResolvedTarget target) implements A
     }
 
     /** Replays the schedule. Throws a {@link UsageException} for an unknown node or command. */
-    RecordedReplay replay() throws Exception {
+    RecordedReplay replay() {
         return source.followed(() -> RecordedReplay.of(name(), source.schedule(), target));
     }
 

@@ -15,6 +15,7 @@ import dev.heddle.runner.SecondHashes;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private ReplayVerdict replay(String file) throws Exception {
+    private ReplayVerdict replay(String file) throws IOException {
         ScheduleFile read = checks.in(ScheduleFile.read(file));
         ScheduleFile source = bugs.isEmpty()
                 ? read

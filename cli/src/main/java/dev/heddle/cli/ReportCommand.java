@@ -51,7 +51,7 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() {
         if (page != null) {
             TextFile.check(OUT, page, file);
         }

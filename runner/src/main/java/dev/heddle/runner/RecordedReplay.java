@@ -18,8 +18,7 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
      * @param name the name of the execution on the page
      * @throws UncontrolledException if a handler hangs
      */
-    public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved)
-            throws Exception {
+    public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved) {
         int nodes = schedule.header().nodes();
         Target target = resolved.anotherOfAnySize().apply(nodes);
         Replay.Result result = Replay.recording(schedule).run(target, resolved.invariants());

@@ -24,7 +24,6 @@ import java.util.List;
  * @param recorded true to record the steps of the first run
  */
 public record Replay(Schedule schedule, boolean lenient, int times, boolean recorded) {
-
     /**
      * The result of a replay.
      *
@@ -66,7 +65,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      *
      * @param invariants ids of the invariants to check
      */
-    public Result run(Target target, List<String> invariants) throws Exception {
+    public Result run(Target target, List<String> invariants) {
         Heartbeat pulse = new Heartbeat();
         try {
             return HangGuard.call(() -> replay(target, invariants, pulse), pulse);
@@ -110,7 +109,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * Returns the text of the trace file, beginning with an explanation of the violation, if any. Omits the explanation
      * if generating it fails.
      */
-    public String trace(Result result, ResolvedTarget resolved) throws Exception {
+    public String trace(Result result, ResolvedTarget resolved) {
         String steps = TraceFormatter.steps(schedule.header(), result.record());
         if (!(result.outcome() instanceof Outcome.Violated violated)) {
             return steps;

@@ -41,7 +41,7 @@ public record ReportFile(RunContext context, ResolvedTarget target, RunFiles fil
         }
     }
 
-    private void add(String name, Schedule schedule, List<RecordedExecution> executions) throws Exception {
+    private void add(String name, Schedule schedule, List<RecordedExecution> executions) {
         RecordedReplay replay = RecordedReplay.of(name, schedule, target);
         if (replay.result().outcome() instanceof Outcome.Violated) {
             executions.add(replay.execution());

@@ -16,12 +16,12 @@ public final class HangGuard {
     private HangGuard() {}
 
     /**
-     * Runs the work and returns its result.
+     * Runs the work and returns its result. Wraps checked exceptions in an {@link IllegalStateException}.
      *
      * @param beats the progress counter that a {@link Watchdog} reads from another thread
      * @throws UncontrolledException if the work hangs; its thread is still running
      */
-    public static <T> T call(Callable<T> work, LongSupplier beats) throws Exception {
+    public static <T> T call(Callable<T> work, LongSupplier beats) {
         FutureTask<T> task = new FutureTask<>(work);
         Thread thread = new Thread(task, "heddle-watched");
         thread.setDaemon(true);
@@ -39,8 +39,16 @@ public final class HangGuard {
                 if (e.getCause() instanceof Error error) {
                     throw error;
                 }
-                throw (Exception) e.getCause();
+                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while waiting for the target", e);
             }
         }
+    }
+
+    /** Runs work that loads or configures a target, and therefore has no progress counter. */
+    public static <T> T open(Callable<T> work) {
+        return call(work, () -> Watchdog.OPENING);
     }
 }

@@ -32,7 +32,7 @@ public record AuditPlan(
     public record Recorded(long steps, Outcome failure) {}
 
     /** Records the executions to a file. Stops early if the target hangs. */
-    public Recorded record(Target instance, boolean freshSystems, Path path) throws Exception {
+    public Recorded record(Target instance, boolean freshSystems, Path path) {
         try (BufferedWriter file = Files.newBufferedWriter(path)) {
             Recording recording = new Recording(instance, instance.invariants(target.invariants()),
                     options.withFreshSystems(freshSystems), line -> write(line, file));

@@ -4,7 +4,6 @@ import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.Durations;
 import dev.heddle.harness.fuzz.HangGuard;
-import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Checks;
@@ -285,13 +284,9 @@ public final class Check {
     /** Finds and configures the target of a schedule. A scenario that hangs is an error of the test. */
     static ResolvedTarget open(TargetSource source, Header header) {
         try {
-            return HangGuard.call(() -> ResolvedTarget.open(source, header, ""), () -> Watchdog.OPENING);
+            return HangGuard.open(() -> ResolvedTarget.open(source, header, ""));
         } catch (UncontrolledException hung) {
             throw new UsageException(hung.getMessage() + "; " + hung.behavior().remedy(), hung.getCause());
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
         }
     }
 

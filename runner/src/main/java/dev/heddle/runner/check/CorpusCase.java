@@ -56,10 +56,6 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
             return new Replay(schedule, lenient, 1, false).run(target.target(), target.invariants());
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage(), e);
-        } catch (RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.heddle.runner.schedule;
 
-import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Likeness;
@@ -17,7 +17,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /**
  * A schedule file with the line number of each event.
@@ -67,9 +67,9 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
      * Runs code that follows the schedule. Throws a {@link UsageException} if the target does not know one of its nodes
      * or commands.
      */
-    public <T> T followed(Callable<T> work) throws Exception {
+    public <T> T followed(Supplier<T> work) {
         try {
-            return work.call();
+            return work.get();
         } catch (Replayer.UnknownNodeException e) {
             throw new UsageException(
                     place(e.event()) + ": " + e.getMessage() + Likeness.hint(e.name(), e.known()), e);
