@@ -3,12 +3,12 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
@@ -104,19 +104,13 @@ final class AuditCommand implements Callable<Integer> {
 
     private int recordOnly(AuditPlan plan) {
         AuditPlan.Recorded recorded = plan.record(plan.target().target(), false, record);
-        String message = recorded.failure() == null ? null : Audit.describe(recorded.failure());
-        int exit = message == null
-                ? ExitCode.OK
-                : recorded.failure() instanceof Outcome.Rejected ? ExitCode.REJECTED : ExitCode.DIVERGED;
+        String message = recorded.message();
         output.line(message != null ? message : extent(recorded.steps()) + " recorded in " + record);
-        output.result(new Json()
-                .put("outcome", outcome(exit))
-                .put("exit", exit)
-                .put("message", message)
+        output.result(JsonParts.result(recorded.exit(), message)
                 .put("executions", executions)
                 .put("events", recorded.steps())
                 .put("recording", record));
-        return exit;
+        return recorded.exit();
     }
 
     /** Returns the arguments for the child JVMs, without {@code --record}. */
@@ -137,10 +131,7 @@ final class AuditCommand implements Callable<Integer> {
             output.line(Launch.commandLine(childArguments(header)));
         }
         Difference difference = verdict.difference();
-        output.result(new Json()
-                .put("outcome", outcome(verdict.exit()))
-                .put("exit", verdict.exit())
-                .put("message", verdict.message())
+        output.result(JsonParts.result(verdict.exit(), verdict.message())
                 .put("target", header.target())
                 .put("bugs", header.bugs())
                 .put("seed", header.seed())
@@ -149,10 +140,6 @@ final class AuditCommand implements Callable<Integer> {
                 .put("compared", verdict.compared())
                 .put("difference", difference == null ? null : json(verdict.compared(), difference)));
         return verdict.exit();
-    }
-
-    private static String outcome(int exit) {
-        return exit == ExitCode.OK ? "passed" : exit == ExitCode.REJECTED ? "rejected" : "diverged";
     }
 
     private String extent(long events) {

@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.report.FuzzReport;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.UncontrolledException;
@@ -14,12 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
-import picocli.CommandLine;
 
 /** Reports errors as one line, an exit code and, with {@code --json}, an object. */
 final class ErrorReporter implements IParameterExceptionHandler, IExecutionExceptionHandler {
@@ -57,7 +57,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         output.note("heddle: rejected: " + uncontrolled.what());
         output.note("  fix: " + uncontrolled.remedy());
         uncontrolled.stack().forEach(line -> output.note("  " + line));
-        output.rejected(uncontrolled.what(), FuzzReport.uncontrolled(uncontrolled));
+        output.rejected(uncontrolled.what(), JsonParts.rejected(uncontrolled));
         return ExitCode.REJECTED;
     }
 

@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.report.json.Json;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.RegressionTest;
 import dev.heddle.runner.schedule.ScheduleFile;
@@ -45,10 +45,7 @@ final class JUnitExport {
         } else {
             test.source().lines().forEach(output::line);
         }
-        output.result(new Json()
-                .put("outcome", "exported")
-                .put("exit", ExitCode.OK)
-                .put("message", null)
+        output.result(JsonParts.result("exported", ExitCode.OK, null)
                 .put("schedule", kept.toString())
                 .put("test", written == null ? null : written.toString())
                 .put("source", test.source()));

@@ -5,6 +5,7 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.MinimizeOptions;
 import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.report.FuzzReport;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.MinimizeReport;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -90,7 +91,7 @@ final class MinimizeCommand implements Callable<Integer> {
     }
 
     private int report(MinimizedFind result, Path page) {
-        int exit = environment.interrupts().requested() ? ExitCode.INTERRUPTED : result.status().exit();
+        int exit = environment.interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
         List<String> lines = new MinimizeReport(result).lines();
         (display.quiet() ? lines.subList(0, 1) : lines).forEach(output::line);
         if (page != null && !display.quiet()) {
@@ -107,32 +108,14 @@ final class MinimizeCommand implements Callable<Integer> {
     }
 
     private Json json(MinimizedFind result, int exit) {
-        String outcome = switch (exit) {
-            case ExitCode.INTERRUPTED -> "interrupted";
-            case ExitCode.VIOLATION -> "violation";
-            case ExitCode.NOT_REPRODUCED -> "not-reproduced";
-            case ExitCode.DIVERGED -> "diverged";
-            default -> "rejected";
-        };
         MinimizeReport report = new MinimizeReport(result);
         Minimized minimized = result.minimized();
-        return new Json()
-                .put("outcome", outcome)
-                .put("exit", exit)
-                .put("message", report.message())
+        return JsonParts.result(exit, report.message())
                 .put("schedule", file)
-                .put("violation", minimized == null ? null : FuzzReport.violation(minimized.execution().violation()))
+                .put("violation", minimized == null ? null : JsonParts.violation(minimized.execution().violation()))
                 .put("rejected", report.rejection())
-                .put("found", minimized == null ? null : found(minimized.start().schedule()))
+                .put("found",
+                        minimized == null ? null : JsonParts.size(minimized.start().schedule()).put("schedule", file))
                 .put("minimized", report.json());
-    }
-
-    private Json found(Schedule schedule) {
-        return new Json()
-                .put("deliveries", schedule.deliveries())
-                .put("externals", schedule.externals())
-                .put("length", schedule.length())
-                .put("nodes", schedule.header().nodes())
-                .put("schedule", file);
     }
 }

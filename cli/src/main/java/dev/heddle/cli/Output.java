@@ -1,5 +1,6 @@
 package dev.heddle.cli;
 
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.process.ExitCode;
 import java.io.PrintStream;
@@ -91,7 +92,7 @@ final class Output {
     }
 
     private synchronized Json ended(String outcome, int exit, String message) {
-        Json object = new Json().put("outcome", outcome).put("exit", exit).put("message", message);
+        Json object = JsonParts.result(outcome, exit, message);
         return seed == null ? object : object.put("seed", seed);
     }
 }

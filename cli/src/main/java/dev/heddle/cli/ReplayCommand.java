@@ -4,11 +4,11 @@ import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.TargetOptions;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
-import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.SecondHashes;
@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -90,19 +91,10 @@ final class ReplayCommand implements Callable<Integer> {
                 (display.quiet() ? verdict.lines().subList(0, 1) : verdict.lines()).forEach(output::line);
             }
         }
-        int exit = ExitCode.of(verdicts.stream().map(ReplayVerdict::exit).toList());
-        output.result(json(verdicts, exit));
-        return exit;
-    }
-
-    private static Json json(List<ReplayVerdict> verdicts, int exit) {
-        ReplayVerdict deciding =
-                verdicts.stream().filter(v -> v.exit() == exit).findFirst().orElseThrow();
-        return new Json()
-                .put("outcome", deciding.outcome())
-                .put("exit", exit)
-                .put("message", deciding.message())
-                .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList());
+        ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
+        output.result(JsonParts.result(deciding.exit(), deciding.message())
+                .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList()));
+        return deciding.exit();
     }
 
     private ReplayVerdict replayOrSay(String file) {

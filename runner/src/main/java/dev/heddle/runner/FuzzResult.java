@@ -3,6 +3,7 @@ package dev.heddle.runner;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +27,7 @@ public record FuzzResult(
     }
 
     static Optional<SavedFind> primary(List<SavedFind> finds) {
-        return finds.stream().min(Comparator.comparing(SavedFind::status));
+        return finds.stream().min(Comparator.comparingInt(find -> ExitCode.rank(find.exit())));
     }
 
     /** Returns one line for each invariant that reached a limit in some executions. */

@@ -21,6 +21,7 @@ import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.runner.MinimizedFind.Refusal;
+import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Minimizes schedules and saves the results, including the best schedule so far. */
 public record Minimization(RunContext context, ResolvedTarget target, RunFiles files, Terms terms) {
-
     /**
      * The settings of a minimization.
      *
@@ -53,8 +53,8 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         try {
             return saved(watch, minimized(schedule, watch));
         } catch (UnreliableException e) {
-            FindStatus status = e.absent() ? FindStatus.NOT_REPRODUCED : FindStatus.DIVERGED;
-            return MinimizedFind.refused(new Refusal(status, e.getMessage(), null), null);
+            int exit = e.absent() ? ExitCode.NOT_REPRODUCED : ExitCode.DIVERGED;
+            return MinimizedFind.refused(new Refusal(exit, e.getMessage(), null), null);
         } catch (UncontrolledException e) {
             return MinimizedFind.refused(Refusal.rejected(e.behavior()), watch.saveBest());
         }

@@ -2,6 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.minimizer.Minimized;
+import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,9 +22,9 @@ public record MinimizedFind(
      *
      * @param uncontrolled the target's uncontrolled behavior, or null
      */
-    public record Refusal(FindStatus status, String message, UncontrolledBehavior uncontrolled) {
+    public record Refusal(int exit, String message, UncontrolledBehavior uncontrolled) {
         static Refusal rejected(UncontrolledBehavior uncontrolled) {
-            return new Refusal(FindStatus.REJECTED,
+            return new Refusal(ExitCode.REJECTED,
                     "while minimizing, " + uncontrolled.what() + ": " + uncontrolled.remedy(), uncontrolled);
         }
     }
@@ -38,14 +39,7 @@ public record MinimizedFind(
         return schedule != null && minimized != null && !verification.failed();
     }
 
-    public FindStatus status() {
-        if (refusal != null) {
-            return refusal.status();
-        }
-        return switch (verification.status()) {
-            case NONE, CONFIRMED -> FindStatus.VIOLATION;
-            case DIVERGED -> FindStatus.DIVERGED;
-            case REJECTED -> FindStatus.REJECTED;
-        };
+    public int exit() {
+        return refusal != null ? refusal.exit() : verification.exit();
     }
 }

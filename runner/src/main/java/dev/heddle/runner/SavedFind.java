@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 
 /**
@@ -39,26 +40,20 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
 
     /** Returns one line about uncontrolled behavior, in the search or in the verifying replay, or null. */
     public String rejection() {
-        if (uncontrolled() != null) {
-            return uncontrolled().what();
-        }
-        return verification.status() == Verification.Status.REJECTED
-                ? "in a fresh JVM: " + verification.output().lines().findFirst().orElse("")
-                : null;
+        return uncontrolled() != null ? uncontrolled().what() : verification.rejection();
     }
 
-    public FindStatus status() {
+    /** Returns the exit code of a run that this find decides. */
+    public int exit() {
         if (error() != null) {
-            return FindStatus.BROKEN_SCENARIO;
-        } else if (rejection() != null) {
-            return FindStatus.REJECTED;
+            return ExitCode.USAGE;
         }
-        return verification.status() == Verification.Status.DIVERGED ? FindStatus.DIVERGED : FindStatus.VIOLATION;
+        return uncontrolled() != null ? ExitCode.REJECTED : verification.exit();
     }
 
     /** Returns true if a violation's schedule was saved and did not fail verification. */
     public boolean replayable() {
-        return status() == FindStatus.VIOLATION && schedule != null;
+        return exit() == ExitCode.VIOLATION && schedule != null;
     }
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */

@@ -1,5 +1,7 @@
 package dev.heddle.runner;
 
+import dev.heddle.runner.process.ExitCode;
+
 /**
  * The result of replaying a saved schedule from scratch.
  *
@@ -25,7 +27,21 @@ public record Verification(Status status, String output) {
         return status == Status.NONE ? null : status == Status.CONFIRMED;
     }
 
-    boolean failed() {
+    /** Returns the exit code for a violation with this verification. */
+    int exit() {
+        return switch (status) {
+            case NONE, CONFIRMED -> ExitCode.VIOLATION;
+            case DIVERGED -> ExitCode.DIVERGED;
+            case REJECTED -> ExitCode.REJECTED;
+        };
+    }
+
+    /** Returns one line about uncontrolled behavior in the replay, or null. */
+    public String rejection() {
+        return status == Status.REJECTED ? "in a fresh JVM: " + output.lines().findFirst().orElse("") : null;
+    }
+
+    public boolean failed() {
         return status == Status.DIVERGED || status == Status.REJECTED;
     }
 

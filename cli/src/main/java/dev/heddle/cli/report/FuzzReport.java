@@ -1,9 +1,7 @@
 package dev.heddle.cli.report;
 
 import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.SavedFind;
@@ -15,15 +13,12 @@ import java.util.Locale;
 
 /** A campaign's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
-
     private static final int FEW_EXECUTIONS = 1000;
 
     public Json json() {
         SavedFind primary = result.primary().orElse(null);
-        return new Json()
-                .put("outcome", outcome())
-                .put("exit", exit())
-                .put("message", message())
+        String outcome = exit() == ExitCode.DIVERGED ? "error" : ExitCode.outcome(exit());
+        return JsonParts.result(outcome, exit(), message())
                 .put("target", result.options().header().target())
                 .put("bugs", result.options().header().bugs())
                 .put("seed", result.options().header().seed())
@@ -32,8 +27,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("deliveries", tally().deliveries())
                 .put("seconds", Json.rounded(seconds()))
                 .put("deliveriesPerSecond", deliveriesPerSecond())
-                .put("violation", primary == null ? null : violation(primary.violation()))
-                .put("rejected", primary == null ? null : uncontrolled(primary))
+                .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
+                .put("rejected", primary == null ? null : rejected(primary))
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
@@ -49,19 +44,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     public int exit() {
-        return interrupted
-                ? ExitCode.INTERRUPTED
-                : result.primary().map(find -> find.status().exit()).orElse(ExitCode.OK);
-    }
-
-    private String outcome() {
-        return switch (exit()) {
-            case ExitCode.INTERRUPTED -> "interrupted";
-            case ExitCode.REJECTED -> "rejected";
-            case ExitCode.DIVERGED, ExitCode.USAGE -> "error";
-            case ExitCode.VIOLATION -> "violation";
-            default -> "passed";
-        };
+        return interrupted ? ExitCode.INTERRUPTED : result.primary().map(SavedFind::exit).orElse(ExitCode.OK);
     }
 
     /** Returns the error message, or null. */
@@ -95,38 +78,10 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 tally().coverage(), tally().executions(), result.options().settings().faults());
     }
 
-    public static Json violation(Violation violation) {
-        return violation == null
-                ? null
-                : new Json()
-                        .put("invariant", violation.invariant())
-                        .put("nodes", violation.nodes())
-                        .put("detail", violation.detail())
-                        .put("headline", violation.headline());
-    }
-
-    public static Json uncontrolled(UncontrolledBehavior uncontrolled) {
-        if (uncontrolled == null) {
-            return null;
-        }
-        return new Json()
-                .put("what", uncontrolled.what())
-                .put("remedy", uncontrolled.remedy())
-                .put("stack", uncontrolled.stack());
-    }
-
-    private static Json uncontrolled(SavedFind find) {
-        return find.uncontrolled() != null || find.rejection() == null
-                ? uncontrolled(find.uncontrolled())
-                : uncontrolled(find.rejection(), find.verification().output());
-    }
-
-    /** Returns the JSON member {@code rejected} about a replay in a fresh JVM. */
-    public static Json uncontrolled(String what, String told) {
-        return new Json()
-                .put("what", what)
-                .put("remedy", null)
-                .put("stack", told.lines().skip(1).toList());
+    private static Json rejected(SavedFind find) {
+        return find.uncontrolled() != null
+                ? JsonParts.rejected(find.uncontrolled())
+                : JsonParts.rejected(find.verification());
     }
 
     /** Returns the summary that is printed after the finds. */
@@ -234,7 +189,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     private List<Json> violations() {
         return result.finds().stream()
                 .filter(find -> find.violation() != null)
-                .map(find -> found(find, violation(find.violation())).put("minimized", minimized(find)))
+                .map(find -> found(find, JsonParts.violation(find.violation())).put("minimized", minimized(find)))
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.Stage;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.MinimizedFind;
-import dev.heddle.runner.Verification.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Objects;
 
 /** The result of minimizing as JSON and as text. */
 public record MinimizeReport(MinimizedFind result) {
-
     /** Returns the error message, or null. */
     public String message() {
         if (result.refusal() != null) {
@@ -32,11 +30,9 @@ public record MinimizeReport(MinimizedFind result) {
 
     /** Returns the JSON member {@code rejected}, or null. */
     public Json rejection() {
-        if (result.verification().status() == Status.REJECTED) {
-            String said = result.verification().output();
-            return FuzzReport.uncontrolled("in a fresh JVM: " + said.lines().findFirst().orElse(""), said);
-        }
-        return FuzzReport.uncontrolled(result.refusal() == null ? null : result.refusal().uncontrolled());
+        return result.refusal() != null
+                ? JsonParts.rejected(result.refusal().uncontrolled())
+                : JsonParts.rejected(result.verification());
     }
 
     /** Returns the JSON member {@code minimized}, or null if minimizing was refused. */
@@ -45,12 +41,7 @@ public record MinimizeReport(MinimizedFind result) {
         if (minimized == null) {
             return null;
         }
-        Schedule small = minimized.execution().schedule();
-        return new Json()
-                .put("deliveries", small.deliveries())
-                .put("externals", small.externals())
-                .put("length", small.length())
-                .put("nodes", small.header().nodes())
+        return JsonParts.size(minimized.execution().schedule())
                 .put("replays", minimized.replays())
                 .put("seconds", Json.rounded(minimized.nanos() / 1e9))
                 .put("oneMinimal", minimized.oneMinimal())
@@ -67,7 +58,7 @@ public record MinimizeReport(MinimizedFind result) {
         for (int i = 0; i < result.others().size(); i++) {
             Execution other = result.minimized().others().get(i);
             Path file = result.others().get(i);
-            violations.add(FuzzReport.violation(other.violation())
+            violations.add(JsonParts.violation(other.violation())
                     .put("deliveries", other.schedule().deliveries())
                     .put("externals", other.schedule().externals())
                     .put("schedule", file == null ? null : FuzzReport.text(file)));
@@ -106,7 +97,7 @@ public record MinimizeReport(MinimizedFind result) {
         }
         lines.add(headline());
         lines.addAll(table());
-        if (Boolean.FALSE.equals(result.verification().confirmed())) {
+        if (result.verification().failed()) {
             lines.add("  NOT VERIFIED: " + message() + ":");
             result.verification().output().lines().forEach(line -> lines.add("    " + line));
         }

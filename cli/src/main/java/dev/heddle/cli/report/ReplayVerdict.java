@@ -82,14 +82,7 @@ public record ReplayVerdict(
     }
 
     public String outcome() {
-        return switch (exit) {
-            case ExitCode.OK -> "passed";
-            case ExitCode.VIOLATION -> "violation";
-            case ExitCode.DIVERGED -> "diverged";
-            case ExitCode.NOT_REPRODUCED -> "not-reproduced";
-            case ExitCode.REJECTED -> "rejected";
-            default -> "error";
-        };
+        return ExitCode.outcome(exit);
     }
 
     public Json json() {
@@ -105,7 +98,7 @@ public record ReplayVerdict(
                         ? new DivergenceReport(source, d.divergence()).json()
                         : null)
                 .put("rejected",
-                        outcome instanceof Outcome.Rejected r ? FuzzReport.uncontrolled(r.uncontrolled()) : null)
+                        outcome instanceof Outcome.Rejected r ? JsonParts.rejected(r.uncontrolled()) : null)
                 .put("deliveries", result == null ? null : result.deliveries())
                 .put("skipped", result == null ? null : result.skipped())
                 .put("skippedEvents", result == null
@@ -116,7 +109,7 @@ public record ReplayVerdict(
     /** Returns the violation that occurred, or null. */
     public Json violation() {
         return result != null && result.outcome() instanceof Outcome.Violated v
-                ? FuzzReport.violation(v.violation())
+                ? JsonParts.violation(v.violation())
                 : null;
     }
 

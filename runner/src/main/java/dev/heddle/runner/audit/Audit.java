@@ -1,9 +1,8 @@
 package dev.heddle.runner.audit;
 
-import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.audit.TraceComparison;
+import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.BufferedReader;
@@ -77,12 +76,12 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         Path first = folder.resolve("first");
         AuditPlan.Recorded recorded = plan.record(target, false, first);
         if (recorded.failure() != null) {
-            return failed(recorded.failure(), "", recorded.steps());
+            return new Verdict(recorded.exit(), recorded.message(), recorded.steps(), List.of(), null);
         }
         Path fresh = folder.resolve("fresh");
-        Outcome failure = plan.record(target, true, fresh).failure();
-        if (failure instanceof Outcome.Rejected) {
-            return failed(failure, "in " + FRESH + ": ", recorded.steps());
+        AuditPlan.Recorded again = plan.record(target, true, fresh);
+        if (again.exit() == ExitCode.REJECTED) {
+            return new Verdict(again.exit(), "in " + FRESH + ": " + again.message(), recorded.steps(), List.of(), null);
         }
         List<String> compared = new ArrayList<>();
         Verdict verdict = compare(first, fresh, FRESH, recorded.steps(), compared);
@@ -104,18 +103,6 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
 
     private static Path file(Other other, Path folder) {
         return folder.resolve("other-" + OTHERS.indexOf(other));
-    }
-
-    private static Verdict failed(Outcome failure, String where, long steps) {
-        int exit = failure instanceof Outcome.Rejected ? ExitCode.REJECTED : ExitCode.DIVERGED;
-        return new Verdict(exit, where + describe(failure), steps, List.of(), null);
-    }
-
-    /** Returns the text about an outcome that makes a recording incomplete. */
-    public static String describe(Outcome failure) {
-        return failure instanceof Outcome.Rejected rejected
-                ? rejected.uncontrolled().what() + "\n" + String.join("\n", rejected.uncontrolled().stack())
-                : "diverged at event " + ((Outcome.Diverged) failure).divergence().event();
     }
 
     private static Verdict compare(Path first, Path other, String description, long steps, List<String> compared)

@@ -14,6 +14,7 @@ import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +30,22 @@ public record AuditPlan(
         ResolvedTarget target, Schedule schedule, RunOptions options, StrategyFactory strategy, FuzzSettings settings,
         int executions) {
     /** A finished recording, with the first rejected or diverged outcome, or null. */
-    public record Recorded(long steps, Outcome failure) {}
+    public record Recorded(long steps, Outcome failure) {
+        public int exit() {
+            if (failure == null) {
+                return ExitCode.OK;
+            }
+            return failure instanceof Outcome.Rejected ? ExitCode.REJECTED : ExitCode.DIVERGED;
+        }
+
+        /** Returns the reason why the recording is incomplete, or null. */
+        public String message() {
+            if (failure instanceof Outcome.Rejected rejected) {
+                return rejected.uncontrolled().what() + "\n" + String.join("\n", rejected.uncontrolled().stack());
+            }
+            return failure instanceof Outcome.Diverged d ? "diverged at event " + d.divergence().event() : null;
+        }
+    }
 
     /** Records the executions to a file. Stops early if the target hangs. */
     public Recorded record(Target instance, boolean freshSystems, Path path) {

@@ -1,6 +1,5 @@
 package dev.heddle.runner.process;
 
-import java.util.Collection;
 import java.util.List;
 
 /** The exit codes. They are documented in docs/cli.md. */
@@ -19,8 +18,21 @@ public final class ExitCode {
 
     private ExitCode() {}
 
-    /** Returns the code with the highest precedence. */
-    public static int of(Collection<Integer> codes) {
-        return PRECEDENCE.stream().filter(codes::contains).findFirst().orElse(OK);
+    /** Returns the rank of a code. Among several results, the one with the lowest rank decides. */
+    public static int rank(int code) {
+        return PRECEDENCE.indexOf(code);
+    }
+
+    /** Returns the name of a code in JSON results. */
+    public static String outcome(int code) {
+        return switch (code) {
+            case OK -> "passed";
+            case VIOLATION -> "violation";
+            case DIVERGED -> "diverged";
+            case NOT_REPRODUCED -> "not-reproduced";
+            case REJECTED -> "rejected";
+            case INTERRUPTED -> "interrupted";
+            default -> "error";
+        };
     }
 }
