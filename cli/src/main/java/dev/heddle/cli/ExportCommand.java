@@ -6,8 +6,6 @@ import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.report.export.Export;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.export.Mermaid;
-import dev.heddle.report.json.Json;
-import dev.heddle.runner.RecordedReplay;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.util.concurrent.Callable;
@@ -67,34 +65,22 @@ final class ExportCommand implements Callable<Integer> {
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
-        try (RecordedSchedule recorded = RecordedSchedule.open(environment, file, classPath, checks)) {
-            RecordedReplay replay = recorded.replay();
-            ReplayVerdict verdict = recorded.verdict(replay);
-            if (!ReportCommand.followed(replay.result().outcome())) {
-                verdict.lines().forEach(output::note);
-                output.failed(verdict.exit(), verdict.message());
-                return verdict.exit();
-            }
-            TextFile.write(environment, OUT, out == null ? TextFile.STANDARD_OUTPUT : out,
-                    export.write(replay.execution().diagram()));
-            if (verdict.exit() == ExitCode.NOT_REPRODUCED) {
-                output.note("heddle: " + verdict.lines().get(0));
-            }
-            int exit = verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit();
-            if (out != null) {
-                output.result(result(verdict, exit));
-            }
-            return exit;
+        RecordedSchedule recorded = RecordedSchedule.of(environment, checks.read(file), classPath);
+        ReplayVerdict verdict = recorded.verdict();
+        if (!recorded.followed()) {
+            verdict.lines().forEach(output::note);
+            output.failed(verdict.exit(), verdict.message());
+            return verdict.exit();
         }
-    }
-
-    private Json result(ReplayVerdict verdict, int exit) {
-        return new Json()
-                .put("outcome", verdict.outcome())
-                .put("exit", exit)
-                .put("message", verdict.message())
-                .put("schedule", file)
-                .put("export", out);
+        TextFile.write(environment, OUT, out == null ? TextFile.STANDARD_OUTPUT : out,
+                export.write(recorded.execution().diagram()));
+        if (verdict.exit() == ExitCode.NOT_REPRODUCED) {
+            output.note("heddle: " + verdict.lines().get(0));
+        }
+        if (out != null) {
+            output.result(recorded.json().put("export", out));
+        }
+        return recorded.exit();
     }
 
     private Export export() {

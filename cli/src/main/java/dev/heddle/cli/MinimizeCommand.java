@@ -23,7 +23,6 @@ import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -64,7 +63,7 @@ final class MinimizeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         MinimizerOptions options = work.options();
-        Schedule schedule = checks.in(ScheduleFile.read(file)).schedule();
+        Schedule schedule = checks.read(file).schedule();
         try (ResolvedTarget resolved = environment.open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
             TerminalListener listener = new TerminalListener(output, display, find -> {});

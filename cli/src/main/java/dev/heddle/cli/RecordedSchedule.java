@@ -1,45 +1,46 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.report.json.Json;
+import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.runner.RecordedReplay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 
-/** A saved schedule that is replayed and recorded, to be shown or exported. */
-record RecordedSchedule(ScheduleFile source, ResolvedTarget target) implements AutoCloseable {
-    static RecordedSchedule open(Environment environment, String file, ClassPathOption classPath, CheckOptions checks) {
-        ScheduleFile source = checks.in(ScheduleFile.read(file));
+/** A saved schedule that was replayed and recorded, to be shown or exported. */
+record RecordedSchedule(RecordedExecution execution, ReplayVerdict verdict) {
+    /** Replays a schedule. The execution is named after the file, without its extension. */
+    static RecordedSchedule of(Environment environment, ScheduleFile source, ClassPathOption classPath) {
         if (source.schedule().events().isEmpty()) {
-            throw new UsageException(file + ": the schedule has no events; name one that 'fuzz' has saved");
+            throw new UsageException(source.name() + ": the schedule has no events; name one that 'fuzz' has saved");
         }
-        try {
-            return new RecordedSchedule(source, environment.open(source.schedule().header(), classPath));
+        String name = Path.of(source.name()).getFileName().toString().replaceFirst("\\.schedule$", "");
+        try (ResolvedTarget target = environment.open(source.schedule().header(), classPath)) {
+            RecordedReplay replay = source.followed(() -> RecordedReplay.of(name, source.schedule(), target));
+            return new RecordedSchedule(replay.execution(), ReplayVerdict.of(source, replay.result()));
         } catch (UsageException e) {
-            throw e.about(file);
+            throw e.about(source.name());
         }
     }
 
-    /** Returns the file name without its extension. */
-    String name() {
-        return Path.of(source.name()).getFileName().toString().replaceFirst("\\.schedule$", "");
+    /** Returns true if the replay completed, with or without a violation. */
+    boolean followed() {
+        Outcome outcome = verdict.result().outcome();
+        return outcome instanceof Outcome.Violated || outcome instanceof Outcome.Passed;
     }
 
-    /** Replays the schedule. Throws a {@link UsageException} for an unknown node or command. */
-    RecordedReplay replay() {
-        return source.followed(() -> RecordedReplay.of(name(), source.schedule(), target));
+    /** Returns the exit code. Showing a violation is a success. */
+    int exit() {
+        return verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit();
     }
 
-    /** Compares the outcome of a replay with the recorded violation. */
-    ReplayVerdict verdict(RecordedReplay replay) {
-        return ReplayVerdict.of(source, replay.result());
-    }
-
-    @Override
-    public void close() {
-        target.close();
+    Json json() {
+        return JsonParts.result(verdict.outcome(), exit(), verdict.message()).put("schedule", verdict.file());
     }
 }

@@ -111,7 +111,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private ReplayVerdict replay(String file) throws IOException {
-        ScheduleFile read = checks.in(ScheduleFile.read(file));
+        ScheduleFile read = checks.read(file);
         ScheduleFile source = bugs.isEmpty()
                 ? read
                 : read.withHeader(read.schedule().header().withBugs(TargetOptions.ids(bugs)));

@@ -3,12 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.OutputOptions;
-import dev.heddle.cli.report.ReplayVerdict;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.report.json.Json;
 import dev.heddle.report.page.ReportPage;
-import dev.heddle.runner.RecordedReplay;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,43 +50,28 @@ final class ReportCommand implements Callable<Integer> {
         if (page != null) {
             TextFile.check(OUT, page, file);
         }
-        try (RecordedSchedule recorded = RecordedSchedule.open(environment, file, classPath, checks)) {
-            RecordedReplay replay = recorded.replay();
-            ReplayVerdict verdict = recorded.verdict(replay);
-            if (!followed(replay.result().outcome())) {
-                verdict.lines().forEach(output::line);
-                return finished(verdict, verdict.exit(), null);
-            }
-            String written = page == null
-                    ? Path.of(file).resolveSibling(recorded.name() + ".html").toString()
-                    : page;
-            List<String> arguments = new ArrayList<>(List.of("replay", file));
-            arguments.addAll(checks.arguments());
-            arguments.addAll(classPath.arguments());
-            String command = Launch.replayCommand(file, arguments);
-            TextFile.write(
-                    environment, OUT, written, new ReportPage(List.of(replay.execution()), command, null).html());
-            if (!display.quiet()) {
-                output.line(verdict.lines().get(0));
-            }
-            output.line("report: " + written);
-            return finished(verdict, verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit(), written);
+        RecordedSchedule recorded = RecordedSchedule.of(environment, checks.read(file), classPath);
+        if (!recorded.followed()) {
+            recorded.verdict().lines().forEach(output::line);
+            return finished(recorded, null);
         }
+        String written = page == null
+                ? Path.of(file).resolveSibling(recorded.execution().name() + ".html").toString()
+                : page;
+        List<String> arguments = new ArrayList<>(List.of("replay", file));
+        arguments.addAll(checks.arguments());
+        arguments.addAll(classPath.arguments());
+        String command = Launch.replayCommand(file, arguments);
+        TextFile.write(environment, OUT, written, new ReportPage(List.of(recorded.execution()), command, null).html());
+        if (!display.quiet()) {
+            output.line(recorded.verdict().lines().get(0));
+        }
+        output.line("report: " + written);
+        return finished(recorded, written);
     }
 
-    /** Returns true if the replay completed, with or without a violation. */
-    static boolean followed(Outcome outcome) {
-        return outcome instanceof Outcome.Violated || outcome instanceof Outcome.Passed;
-    }
-
-    private int finished(ReplayVerdict verdict, int exit, String written) {
-        output.result(new Json()
-                .put("outcome", verdict.outcome())
-                .put("exit", exit)
-                .put("message", verdict.message())
-                .put("schedule", file)
-                .put("violation", verdict.violation())
-                .put("report", written));
-        return exit;
+    private int finished(RecordedSchedule recorded, String written) {
+        output.result(recorded.json().put("violation", recorded.verdict().violation()).put("report", written));
+        return recorded.exit();
     }
 }

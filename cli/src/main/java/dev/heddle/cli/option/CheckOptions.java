@@ -30,8 +30,9 @@ public final class CheckOptions {
         return arguments;
     }
 
-    /** Returns the schedule with the checks that were given on the command line, if any. */
-    public ScheduleFile in(ScheduleFile file) {
+    /** Reads a schedule, and applies the checks that were given on the command line, if any. */
+    public ScheduleFile read(String name) {
+        ScheduleFile file = ScheduleFile.read(name);
         return file.withHeader(in(file.schedule().header()));
     }
 
