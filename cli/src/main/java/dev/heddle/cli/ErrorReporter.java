@@ -55,8 +55,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
     /** Reports a target that did something uncontrolled before the run began. */
     private int rejected(UncontrolledBehavior uncontrolled) {
         output.note("heddle: rejected: " + uncontrolled.what());
-        output.note("  fix: " + uncontrolled.remedy());
-        uncontrolled.stack().forEach(line -> output.note("  " + line));
+        uncontrolled.details().forEach(output::note);
         output.rejected(uncontrolled.what(), JsonParts.rejected(uncontrolled));
         return ExitCode.REJECTED;
     }

@@ -178,7 +178,7 @@ final class FuzzCommand implements Callable<Integer> {
         FuzzResult result = report.result();
         boolean keepGoing = result.options().keepGoing();
         Path campaign = keepGoing ? files.save(FuzzRun.CAMPAIGN_PAGE, new CampaignFile(report).html()) : null;
-        Json json = report.json().put("campaign", campaign == null ? null : FuzzReport.text(campaign));
+        Json json = report.json().put("campaign", campaign);
         if (keepGoing || coverage || !result.finds().isEmpty()) {
             files.save("summary.json", json + "\n");
         }

@@ -46,8 +46,8 @@ final class JUnitExport {
             test.source().lines().forEach(output::line);
         }
         output.result(JsonParts.result("exported", ExitCode.OK, null)
-                .put("schedule", kept.toString())
-                .put("test", written == null ? null : written.toString())
+                .put("schedule", kept)
+                .put("test", written)
                 .put("source", test.source()));
     }
 }

@@ -4,7 +4,6 @@ import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.MinimizeOptions;
 import dev.heddle.cli.option.OutputOptions;
-import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.MinimizeReport;
 import dev.heddle.harness.schedule.Header;
@@ -102,7 +101,7 @@ final class MinimizeCommand implements Callable<Integer> {
             }
             output.line(verifier().command(result.schedule()));
         }
-        output.result(json(result, exit).put("report", page == null ? null : FuzzReport.text(page)));
+        output.result(json(result, exit).put("report", page));
         return exit;
     }
 

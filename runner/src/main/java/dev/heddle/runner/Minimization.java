@@ -88,9 +88,9 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(watch.name + ".schedule", text(smallest, watch.from));
         saveTrace(smallest, watch.name + ".trace");
-        List<Path> others = new ArrayList<>();
+        List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
-            others.add(files.saveNext("other", text(other, watch.from)));
+            others.add(new MinimizedFind.Other(other, files.saveNext("other", text(other, watch.from))));
         }
         if (file == null || context.control().stopRequested()) {
             return new MinimizedFind(minimized, file, others, Verification.NONE, null);

@@ -1,6 +1,7 @@
 package dev.heddle.runner;
 
 import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
@@ -11,11 +12,14 @@ import java.util.List;
  *
  * @param minimized null if minimizing was refused
  * @param schedule the saved schedule, or null
- * @param others files of other violations that occurred, null for those that could not be saved
+ * @param others the other violations that occurred
  * @param refusal the reason why minimizing was refused, or null
  */
 public record MinimizedFind(
-        Minimized minimized, Path schedule, List<Path> others, Verification verification, Refusal refusal) {
+        Minimized minimized, Path schedule, List<Other> others, Verification verification, Refusal refusal) {
+
+    /** An execution with another violation. Its file is null if it could not be saved. */
+    public record Other(Execution execution, Path file) {}
 
     /**
      * A reason why a schedule was not minimized.

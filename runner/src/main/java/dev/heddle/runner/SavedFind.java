@@ -65,4 +65,9 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
     public Path shortest() {
         return shortened() ? minimized.schedule() : schedule;
     }
+
+    /** Returns the violation of the {@link #shortest} schedule. */
+    public Violation shortestViolation() {
+        return shortened() ? minimized.minimized().execution().violation() : violation();
+    }
 }

@@ -5,15 +5,17 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Execution;
+import dev.heddle.report.page.CampaignPage;
 import dev.heddle.report.page.CampaignPage.Figure;
 import dev.heddle.report.page.CampaignPage.Form;
 import dev.heddle.report.page.CampaignPage.Kind;
-import dev.heddle.report.page.CampaignPage;
 import dev.heddle.report.page.Section;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.FuzzRun;
 import dev.heddle.runner.MinimizedFind;
+import dev.heddle.runner.MinimizedFind.Other;
 import dev.heddle.runner.SavedFind;
+import dev.heddle.runner.Verification;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,29 +69,28 @@ public record CampaignFile(FuzzReport report) {
         } else if (kept.violation() == null) {
             return kept.uncontrolled().what();
         }
-        return (kept.shortened() ? kept.minimized().minimized().execution().violation() : kept.violation()).detail();
+        return kept.shortestViolation().detail();
     }
 
     /** Returns the schedules of a find: as found, as minimized, and those of other violations. */
     private static List<Form> forms(SavedFind kept) {
         List<Form> forms = new ArrayList<>();
-        forms.add(form("found", kept.find().schedule(), kept.schedule(), kept.verification().confirmed()));
+        forms.add(form("found", kept.find().schedule(), kept.schedule(), kept.verification()));
         MinimizedFind small = kept.minimized();
         if (small == null || small.minimized() == null) {
             return forms;
         }
-        forms.add(form("minimized", small.minimized().execution().schedule(), small.schedule(),
-                small.verification().confirmed()));
-        for (int i = 0; i < small.others().size(); i++) {
-            Execution other = small.minimized().others().get(i);
-            forms.add(form("other violation, " + other.violation().shape(), other.schedule(), small.others().get(i),
-                    null));
+        forms.add(form("minimized", small.minimized().execution().schedule(), small.schedule(), small.verification()));
+        for (Other other : small.others()) {
+            Execution execution = other.execution();
+            String name = "other violation, " + execution.violation().shape();
+            forms.add(form(name, execution.schedule(), other.file(), Verification.NONE));
         }
         return forms;
     }
 
-    private static Form form(String name, Schedule schedule, Path file, Boolean verified) {
-        return new Form(name, schedule.length() + (Boolean.FALSE.equals(verified) ? ", not verified" : ""),
+    private static Form form(String name, Schedule schedule, Path file, Verification verification) {
+        return new Form(name, schedule.length() + (verification.failed() ? ", not verified" : ""),
                 file == null ? null : file.getFileName().toString());
     }
 

@@ -35,7 +35,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("undecided", tally().undecided())
                 .put("unchecked", result.unchecked().clauses())
                 .put("coverage", tally().coverage() == null ? null : coverage().json())
-                .put("report", result.report() == null ? null : text(result.report()));
+                .put("report", result.report());
     }
 
     /** Returns the counts of all executions. */
@@ -142,8 +142,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         List<String> lines = new ArrayList<>();
         if (find.uncontrolled() != null) {
             lines.add("rejected: " + find.uncontrolled().what());
-            lines.add("  fix: " + find.uncontrolled().remedy());
-            find.uncontrolled().stack().forEach(line -> lines.add("  " + line));
+            lines.addAll(find.uncontrolled().details());
             lines.add(place(find));
             return lines;
         }
@@ -203,7 +202,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("deliveries", find.find().schedule().deliveries())
                 .put("externals", find.find().schedule().externals())
                 .put("length", find.find().schedule().length())
-                .put("schedule", find.schedule() == null ? null : text(find.schedule()))
+                .put("schedule", find.schedule())
                 .put("verified", find.verification().confirmed());
     }
 

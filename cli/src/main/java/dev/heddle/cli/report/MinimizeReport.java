@@ -2,12 +2,11 @@ package dev.heddle.cli.report;
 
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.Stage;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.MinimizedFind;
-import java.nio.file.Path;
+import dev.heddle.runner.MinimizedFind.Other;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,25 +44,19 @@ public record MinimizeReport(MinimizedFind result) {
                 .put("replays", minimized.replays())
                 .put("seconds", Json.rounded(minimized.nanos() / 1e9))
                 .put("oneMinimal", minimized.oneMinimal())
-                .put("schedule", result.schedule() == null ? null : FuzzReport.text(result.schedule()))
+                .put("schedule", result.schedule())
                 .put("verified", result.verification().confirmed())
                 .put("ending", ending())
                 .put("passes", stages().stream().map(MinimizeReport::json).toList())
-                .put("others", result.others().stream().filter(Objects::nonNull).map(FuzzReport::text).toList())
-                .put("otherViolations", otherViolations());
+                .put("others", result.others().stream().map(Other::file).filter(Objects::nonNull).toList())
+                .put("otherViolations", result.others().stream().map(MinimizeReport::json).toList());
     }
 
-    private List<Json> otherViolations() {
-        List<Json> violations = new ArrayList<>();
-        for (int i = 0; i < result.others().size(); i++) {
-            Execution other = result.minimized().others().get(i);
-            Path file = result.others().get(i);
-            violations.add(JsonParts.violation(other.violation())
-                    .put("deliveries", other.schedule().deliveries())
-                    .put("externals", other.schedule().externals())
-                    .put("schedule", file == null ? null : FuzzReport.text(file)));
-        }
-        return violations;
+    private static Json json(Other other) {
+        return JsonParts.violation(other.execution().violation())
+                .put("deliveries", other.execution().schedule().deliveries())
+                .put("externals", other.execution().schedule().externals())
+                .put("schedule", other.file());
     }
 
     private static Json json(Stage stage) {
@@ -101,11 +94,9 @@ public record MinimizeReport(MinimizedFind result) {
             lines.add("  NOT VERIFIED: " + message() + ":");
             result.verification().output().lines().forEach(line -> lines.add("    " + line));
         }
-        for (int i = 0; i < result.others().size(); i++) {
-            Path file = result.others().get(i);
-            lines.add("  another violation occurred while minimizing ("
-                    + result.minimized().others().get(i).violation().shape() + "): "
-                    + (file == null ? "printed above" : FuzzReport.text(file)));
+        for (Other other : result.others()) {
+            lines.add("  another violation occurred while minimizing (" + other.execution().violation().shape() + "): "
+                    + (other.file() == null ? "printed above" : FuzzReport.text(other.file())));
         }
         return lines;
     }

@@ -131,8 +131,7 @@ public record ReplayVerdict(
                     + " --lenient");
             lines.addAll(suspects("other possible causes"));
         } else if (result != null && result.outcome() instanceof Outcome.Rejected r) {
-            lines.add("  fix: " + r.uncontrolled().remedy());
-            r.uncontrolled().stack().forEach(line -> lines.add("  " + line));
+            lines.addAll(r.uncontrolled().details());
         } else if (exit == ExitCode.DIVERGED) {
             lines.addAll(suspects("possible causes"));
         }

@@ -26,6 +26,11 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
         return lines;
     }
 
+    /** Returns the fix and the stack trace, indented to follow a line with {@link #what}. */
+    public List<String> details() {
+        return Stream.concat(Stream.of("fix: " + remedy), stack().stream()).map(line -> "  " + line).toList();
+    }
+
     /** Describes a step that sends in an endless loop. */
     static UncontrolledBehavior endless(String last, int count) {
         String what = "one step created " + count + " messages, timers and tasks; the last one is " + last;

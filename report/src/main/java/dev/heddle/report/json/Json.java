@@ -1,6 +1,8 @@
 package dev.heddle.report.json;
 
+import java.io.File;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,7 @@ public final class Json {
 
     /**
      * Sets a member: null, a string, a number, a boolean, another object, a map, a record, or a list of these. Infinite
-     * numbers and NaN become null.
+     * numbers and NaN become null. A path becomes a string with forward slashes.
      */
     public Json put(String key, Object value) {
         members.put(key, value);
@@ -65,6 +67,8 @@ public final class Json {
             out.append("null");
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
             out.append(value);
+        } else if (value instanceof Path path) {
+            text(path.toString().replace(File.separatorChar, '/'), out);
         } else {
             text(value.toString(), out);
         }

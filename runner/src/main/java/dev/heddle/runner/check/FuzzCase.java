@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.runner.FuzzResult;
@@ -24,6 +25,12 @@ import java.util.Locale;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
 record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements TestCase {
+    private static final List<String> NOT_DETERMINISTIC = List.of(
+            "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
+                    + " deterministic.",
+            "Usual reasons: state in static fields, or iteration over a Set.of or HashSet. 'heddle audit' finds the"
+                    + " reason.");
+
     private static final RunListener NOTES = new RunListener() {
         @Override
         public void note(String message) {
@@ -68,34 +75,27 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
                     find.error().getMessage() + "; the schedule so far is " + find.schedule(), find.error());
         } else if (find.uncontrolled() != null) {
             return verdict.rejected(find.uncontrolled(), origin, find.schedule());
-        } else if (find.schedule() == null) {
-            return verdict.failure(List.of(find.violation().headline(), "  " + origin), explanation(find, null, target),
+        }
+        List<String> what = new ArrayList<>(List.of(find.shortestViolation().headline(), "  " + origin));
+        if (find.schedule() == null) {
+            return verdict.failure(what, explanation(find, target),
                     List.of("the schedule could not be saved; it was printed to standard error instead"));
-        } else if (!find.replayable() && !find.verification().output().isEmpty()) {
-            return verdict.failure(List.of(find.violation().headline(), "  " + origin),
-                    List.of("The replay of this find failed: " + find.verification().output()),
-                    List.of("the schedule: " + find.schedule()));
         } else if (!find.replayable()) {
-            return verdict.failure(
-                    List.of(find.violation().headline(), "  " + origin),
-                    List.of("The schedule does not reproduce this violation with freshly loaded classes: the"
-                                    + " actors are not deterministic.",
-                            "Usual reasons: state in static fields, or iteration over a Set.of or HashSet."
-                                    + " 'heddle audit' finds the reason."),
+            String output = find.verification().output();
+            return verdict.failure(what,
+                    output.isEmpty() ? NOT_DETERMINISTIC : List.of("The replay of this find failed: " + output),
                     List.of("the schedule: " + find.schedule()));
         }
-        Minimized minimized = find.shortened() ? find.minimized().minimized() : null;
-        Violation violation = minimized == null ? find.violation() : minimized.execution().violation();
-        List<String> next = new ArrayList<>(keeping(find.shortest(), violation));
+        what.add("  " + length(find));
+        List<String> next = new ArrayList<>(keeping(find.shortest(), find.shortestViolation()));
         next.add("replay it alone:");
         next.add("  " + verdict.replay(find.shortest()));
-        return verdict.failure(
-                List.of(violation.headline(), "  " + origin, "  " + length(find, minimized)),
-                explanation(find, minimized, target), next);
+        return verdict.failure(what, explanation(find, target), next);
     }
 
-    private static String length(SavedFind find, Minimized minimized) {
-        if (minimized != null) {
+    private static String length(SavedFind find) {
+        if (find.shortened()) {
+            Minimized minimized = find.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + ": from "
                     + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "");
         }
@@ -103,10 +103,10 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
     }
 
-    private static List<String> explanation(SavedFind find, Minimized minimized, ResolvedTarget target) {
-        return Verdict.lines(minimized == null
-                ? target.traceFormatter().of(find.find().schedule(), find.violation())
-                : target.traceFormatter().of(minimized.execution().schedule(), minimized.execution().violation()));
+    private static List<String> explanation(SavedFind find, ResolvedTarget target) {
+        Schedule shortest =
+                find.shortened() ? find.minimized().minimized().execution().schedule() : find.find().schedule();
+        return Verdict.lines(target.traceFormatter().of(shortest, find.shortestViolation()));
     }
 
     /** Returns instructions for keeping the schedule in the corpus without replacing an existing file. */

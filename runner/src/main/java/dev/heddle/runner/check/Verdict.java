@@ -86,10 +86,7 @@ public record Verdict(String testClass, String method, StackTraceElement[] stack
 
     /** Returns the failure of a target that did something uncontrolled. */
     AssertionError rejected(UncontrolledBehavior uncontrolled, String where, Path schedule) {
-        List<String> how = new ArrayList<>();
-        how.add("  fix: " + uncontrolled.remedy());
-        uncontrolled.stack().forEach(line -> how.add("  " + line));
-        return failure(List.of("rejected: " + uncontrolled.what(), "  " + where), how,
+        return failure(List.of("rejected: " + uncontrolled.what(), "  " + where), uncontrolled.details(),
                 List.of("a thread that hangs cannot be stopped: it keeps running in this JVM until the tests"
                                 + " end", "replay it alone:", "  " + replay(schedule)));
     }
