@@ -33,7 +33,7 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
         String scenario = (test.value() == void.class ? type : test.value()).getName();
         return check.cases(new ScenarioName(scenario, test.method()), type,
                         Verdict.ofMethod(type.getName(), method.getName()))
-                .stream().map(Invocation::new);
+                .stream().map(CaseInvocation::new);
     }
 
     private static Check check(HeddleTest test) {
@@ -43,8 +43,8 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
                 .maxDeliveries(test.maxDeliveries()).jobs(test.jobs()).corpus(test.corpus());
     }
 
-    /** A case as an invocation of the test method. */
-    private record Invocation(TestCase heddle) implements TestTemplateInvocationContext {
+    /** A case as an invocation of the test method. The case runs before the method's body. */
+    private record CaseInvocation(TestCase heddle) implements TestTemplateInvocationContext, InvocationInterceptor {
         @Override
         public String getDisplayName(int invocationIndex) {
             return heddle.name();
@@ -52,12 +52,9 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            return List.of(new RunFirst(heddle));
+            return List.of(this);
         }
-    }
 
-    /** Runs the case before the method's body. */
-    private record RunFirst(TestCase heddle) implements InvocationInterceptor {
         @Override
         public void interceptTestTemplateMethod(
                 Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)

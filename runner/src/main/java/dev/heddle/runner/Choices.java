@@ -5,13 +5,14 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing.Model;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.schedule.Timing.Model;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 
 /** Finds strategies, timings and faults by their names. An unknown name is a {@link UsageException}. */
@@ -20,6 +21,11 @@ public final class Choices {
     private static final String NONE = "none";
 
     private Choices() {}
+
+    /** Returns a random seed that is short enough to type. */
+    public static long freshSeed() {
+        return new Random().nextInt(1_000_000_000);
+    }
 
     /** Returns the named strategy, or the default for an empty name. Simulated time allows only the default. */
     public static StrategyFactory strategy(String name, Timing timing) {

@@ -18,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
@@ -26,9 +25,6 @@ import picocli.CommandLine.Option;
 
 /** The options that control how executions are generated. */
 public final class SearchOptions {
-    /** The upper bound of fresh seeds, so that they are easy to type. */
-    private static final int FRESH_SEEDS = 1_000_000_000;
-
     @Mixin
     private CheckOptions checks;
 
@@ -41,7 +37,7 @@ public final class SearchOptions {
     @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: random).")
     private Long givenSeed;
 
-    private long freshSeed = -1;
+    private final long freshSeed = Choices.freshSeed();
 
     @Option(
             names = "--faults",
@@ -83,13 +79,7 @@ public final class SearchOptions {
 
     /** Returns {@code --seed}, or else a random seed that is drawn once. */
     public long seed() {
-        if (givenSeed != null) {
-            return givenSeed;
-        }
-        if (freshSeed < 0) {
-            freshSeed = new Random().nextInt(FRESH_SEEDS);
-        }
-        return freshSeed;
+        return seedGiven() ? givenSeed : freshSeed;
     }
 
     public StrategyFactory strategy(Timing timing) {

@@ -9,6 +9,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.runner.Choices;
@@ -20,9 +21,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -36,7 +38,6 @@ import java.util.function.UnaryOperator;
 public final class Check {
     private static final long DEFAULT_EXECUTIONS = 1_000;
     private static final int DEFAULT_NODES = 4;
-    private static final int FRESH_SEEDS = 1_000_000_000;
 
     private long seed = 1;
     private long executions;
@@ -171,38 +172,16 @@ public final class Check {
 
     Check overriddenBy(UnaryOperator<String> given, Map<String, String> environment) {
         PropertyNames.requireKnown(System.getProperties().stringPropertyNames(), environment.keySet());
-        UnaryOperator<String> property = name -> {
-            String value = given.apply(name);
-            return value != null ? value : environment.get(PropertyNames.variable(name));
-        };
-        String givenSeed = property.apply("heddle.seed");
-        String givenExecutions = property.apply("heddle.executions");
-        String givenTime = property.apply("heddle.time");
-        String givenJobs = property.apply("heddle.jobs");
-        String givenFaults = property.apply("heddle.faults");
-        String givenLatency = property.apply("heddle.latency");
-        String schedule = property.apply(Verdict.SCHEDULE);
-        if (givenSeed != null) {
-            seed = givenSeed.equals("fresh") ? new Random().nextInt(FRESH_SEEDS) : number("heddle.seed", givenSeed);
-        }
-        if (givenTime != null) {
-            executions(0).time(givenTime);
-        }
-        if (givenExecutions != null) {
-            executions = number("heddle.executions", givenExecutions);
-        }
-        if (givenJobs != null) {
-            jobs((int) number("heddle.jobs", givenJobs));
-        }
-        if (givenFaults != null) {
-            faults(givenFaults.split(","));
-        }
-        if (givenLatency != null) {
-            latency(givenLatency);
-        }
-        if (schedule != null) {
-            only = Path.of(schedule);
-        }
+        Function<String, Optional<String>> property = name -> Optional.ofNullable(given.apply(name))
+                .or(() -> Optional.ofNullable(environment.get(PropertyNames.variable(name))));
+        property.apply("heddle.seed").ifPresent(value ->
+                seed(value.equals("fresh") ? Choices.freshSeed() : number("heddle.seed", value)));
+        property.apply("heddle.time").ifPresent(value -> executions(0).time(value));
+        property.apply("heddle.executions").ifPresent(value -> executions(number("heddle.executions", value)));
+        property.apply("heddle.jobs").ifPresent(value -> jobs((int) number("heddle.jobs", value)));
+        property.apply("heddle.faults").ifPresent(value -> faults(value.split(",")));
+        property.apply("heddle.latency").ifPresent(this::latency);
+        property.apply("heddle.schedule").ifPresent(value -> only = Path.of(value));
         return this;
     }
 
@@ -240,17 +219,21 @@ public final class Check {
      */
     public List<TestCase> cases(ScenarioName scenario, Class<?> caller, Verdict verdict) {
         LoadedScenario loaded = new LoadedScenario(scenario.id(), TestClassPath.of(caller), jobs);
-        if (only != null) {
-            return List.of(new PlainErrors(
-                    new CorpusCase(String.valueOf(only.getFileName()), only, scenario, loaded, verdict), verdict));
-        }
         Corpus schedules = new Corpus(corpus, scenario);
         List<TestCase> cases = new ArrayList<>();
-        schedules.schedules().forEach(schedule ->
-                cases.add(new CorpusCase(schedules.name(schedule), schedule, scenario, loaded, verdict)));
-        cases.add(new FuzzCase(this, scenario, loaded, verdict));
-        cases.replaceAll(one -> new PlainErrors(one, verdict));
+        for (Path file : only == null ? schedules.schedules() : List.of(only)) {
+            String name = only == null ? schedules.name(file) : String.valueOf(file.getFileName());
+            cases.add(new TestCase(name, new CorpusCase(name, file, scenario, loaded, verdict), verdict));
+        }
+        if (only == null) {
+            cases.add(new TestCase(nameOfSearch(), new FuzzCase(this, scenario, loaded, verdict), verdict));
+        }
         return cases;
+    }
+
+    private String nameOfSearch() {
+        String count = executions() == Long.MAX_VALUE ? "" : ", " + Quantity.of(executions(), "execution");
+        return "fuzz seed " + seed + count + (time.isEmpty() ? "" : ", " + time);
     }
 
     long seed() {
@@ -260,10 +243,6 @@ public final class Check {
     /** Returns the maximum number of executions, or {@link Long#MAX_VALUE} if only the time is limited. */
     long executions() {
         return executions > 0 ? executions : time.isEmpty() ? DEFAULT_EXECUTIONS : Long.MAX_VALUE;
-    }
-
-    String time() {
-        return time;
     }
 
     Path corpus() {

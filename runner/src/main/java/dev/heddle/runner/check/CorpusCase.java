@@ -22,7 +22,7 @@ import java.util.List;
  * @param name the path in the corpus
  */
 record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario loaded, Verdict verdict)
-        implements TestCase {
+        implements Runnable {
 
     @Override
     public void run() {

@@ -3,7 +3,6 @@ package dev.heddle.runner.check;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.MinimizerOptions;
@@ -24,7 +23,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
-record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements TestCase {
+record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements Runnable {
     private static final List<String> NOT_DETERMINISTIC = List.of(
             "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
                     + " deterministic.",
@@ -37,14 +36,6 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
             System.err.println("heddle: " + message);
         }
     };
-
-    @Override
-    public String name() {
-        String count = check.executions() == Long.MAX_VALUE
-                ? ""
-                : ", " + Quantity.of(check.executions(), "execution");
-        return "fuzz seed " + check.seed() + count + (check.time().isEmpty() ? "" : ", " + check.time());
-    }
 
     @Override
     public void run() {

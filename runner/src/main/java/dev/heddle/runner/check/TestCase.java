@@ -1,15 +1,25 @@
 package dev.heddle.runner.check;
 
-/** A part of a check: a saved schedule, or a search. */
-public interface TestCase {
-    /** Returns the name for reports and IDEs. */
-    String name();
+import dev.heddle.harness.world.HookError;
+import dev.heddle.runner.UsageException;
 
+/**
+ * A part of a check: a saved schedule, or a search.
+ *
+ * @param name the name for reports and IDEs
+ */
+public record TestCase(String name, Runnable work, Verdict verdict) {
     /**
-     * Runs the case.
+     * Runs the case. Strips Heddle's stack frames from errors in the scenario or the settings.
      *
      * @throws AssertionError if an invariant is violated
      * @throws StaleScheduleException if the case can neither pass nor fail
      */
-    void run();
+    public void run() {
+        try {
+            work.run();
+        } catch (UsageException | HookError mistake) {
+            throw verdict.mistake(mistake);
+        }
+    }
 }

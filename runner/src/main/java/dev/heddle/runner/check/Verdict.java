@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  * @param stack the stack trace of failures
  */
 public record Verdict(String testClass, String method, StackTraceElement[] stack) {
-    /** The property that names a single schedule to replay. */
-    static final String SCHEDULE = "heddle.schedule";
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
     private static final int MAX_LINES = 200;
