@@ -80,18 +80,13 @@ final class DebugCommand implements Callable<Integer> {
         try (ResolvedTarget opened = schedule == null
                 ? environment.open(asked, configuration)
                 : environment.open(asked, configuration.classPath())) {
-            if (schedule == null) {
-                return watched(opened, List.of());
+            if (schedule != null) {
+                opened.checkNames(subject, schedule);
             }
-            opened.checkNames(subject, schedule);
-            return watched(opened, schedule.events());
+            // The watchdog does not count the time spent waiting for input.
+            Heartbeat pulse = new Heartbeat();
+            return HangGuard.call(() -> debug(opened, schedule == null ? List.of() : schedule.events(), pulse), pulse);
         }
-    }
-
-    /** Runs the session under a watchdog. The time spent waiting for input does not count. */
-    private int watched(ResolvedTarget opened, List<Event> events) {
-        Heartbeat pulse = new Heartbeat();
-        return HangGuard.call(() -> debug(opened, events, pulse), pulse);
     }
 
     private int debug(ResolvedTarget opened, List<Event> events, Heartbeat pulse) {

@@ -3,11 +3,10 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.TargetOptions;
-import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.run.TargetFactory.Bug;
 import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.run.TargetFactory.Bug;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Strategies;
@@ -17,7 +16,6 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -101,14 +99,14 @@ final class ListCommand implements Callable<Integer> {
             output.line("strategy " + strategy.id() + ": " + strategy.summary());
         }
         output.line("weights: " + String.join(", ", Strategies.moves()));
-        output.line("faults: " + String.join(", ", faults(Faults.ALL)));
+        output.line("faults: " + String.join(", ", Faults.ids(Faults.ALL)));
         output.result(new Json()
                 .put("targets", entries)
                 .put("strategies", Strategies.all().stream()
                         .map(s -> new Json().put("name", s.id()).put("summary", s.summary()))
                         .toList())
                 .put("weights", Strategies.moves())
-                .put("faults", faults(Faults.ALL)));
+                .put("faults", Faults.ids(Faults.ALL)));
         return ExitCode.OK;
     }
 
@@ -118,7 +116,7 @@ final class ListCommand implements Callable<Integer> {
             List<String> udp = null;
             String refusal = null;
             try {
-                udp = faults(fifo.on(NetworkKind.UDP).faults());
+                udp = Faults.ids(fifo.on(NetworkKind.UDP).faults());
             } catch (UsageException e) {
                 refusal = e.getMessage();
             }
@@ -126,11 +124,7 @@ final class ListCommand implements Callable<Integer> {
             return new Entry(name, factory.bugs(), factory.options(),
                     fifo.target().invariants().stream().map(Invariant::id).toList(),
                     fifo.target().optionalInvariants().stream().map(Invariant::id).toList(),
-                    new Tolerated(faults(fifo.target().faults()), udp), refusal);
+                    new Tolerated(Faults.ids(fifo.target().faults()), udp), refusal);
         }
-    }
-
-    private static List<String> faults(Collection<FaultKind> kinds) {
-        return Faults.ids(kinds);
     }
 }

@@ -128,7 +128,7 @@ final class ReplayCommand implements Callable<Integer> {
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
                     : null;
             return difference == null ? ReplayVerdict.of(source, result)
-                    : ReplayVerdict.differing(source, result, difference);
+                    : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference);
         } catch (UsageException e) {
             throw e.about(file);
         }

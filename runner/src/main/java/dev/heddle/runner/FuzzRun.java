@@ -40,12 +40,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param distribution divides the campaign among processes
      */
     public record Plan(
-            CampaignOptions campaign, boolean coverage, MinimizerOptions minimizer, Distribution distribution) {
-        /** Creates a plan for a campaign in this process. */
-        public Plan(CampaignOptions campaign, boolean coverage, MinimizerOptions minimizer) {
-            this(campaign, coverage, minimizer, Distribution.NONE);
-        }
-    }
+            CampaignOptions campaign, boolean coverage, MinimizerOptions minimizer, Distribution distribution) {}
 
     /** Runs the search to its end. */
     public FuzzResult run() {

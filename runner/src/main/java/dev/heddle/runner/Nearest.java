@@ -2,7 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.schedule.Likeness;
 import java.util.Collection;
-import java.util.List;
+import java.util.stream.Collectors;
 
 /** Checks names that users type, and suggests the most similar known name. */
 public final class Nearest {
@@ -25,16 +25,8 @@ public final class Nearest {
 
     /** Returns one line with the unknown name, the most similar known name, and all known names. */
     public static String unknown(String kind, String given, Collection<String> known) {
-        StringBuilder line = new StringBuilder("unknown ").append(kind).append(" '").append(given).append("'");
-        line.append(Likeness.hint(given, known));
-        if (known.isEmpty()) {
-            line.append(" (known: none)");
-        } else if (known.size() <= MAX_LISTED) {
-            line.append(" (known: ").append(String.join(", ", known)).append(")");
-        } else {
-            line.append(" (known: ").append(String.join(", ", List.copyOf(known).subList(0, MAX_LISTED)))
-                    .append(", ...)");
-        }
-        return line.toString();
+        String listed = known.isEmpty() ? "none" : known.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
+        return "unknown " + kind + " '" + given + "'" + Likeness.hint(given, known)
+                + " (known: " + listed + (known.size() > MAX_LISTED ? ", ...)" : ")");
     }
 }

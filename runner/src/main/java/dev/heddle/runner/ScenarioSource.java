@@ -5,8 +5,9 @@ import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The source of a user's scenario. Each factory has its own class loader. */
 public final class ScenarioSource implements TargetSource {
@@ -14,12 +15,10 @@ public final class ScenarioSource implements TargetSource {
     public static final String SCENARIO_TARGETS = "dev.heddle.akka.ScenarioTargets";
 
     private final String scenario;
-    private final String type;
-    private final String method;
     private final List<Path> classPath;
-    private final List<TargetClassPath> targetPaths = new ArrayList<>();
+    private final List<TargetClassPath> targetPaths = new CopyOnWriteArrayList<>();
     private final TargetFactory first;
-    private boolean firstTaken;
+    private final AtomicBoolean firstTaken = new AtomicBoolean();
 
     /**
      * Loads a scenario from these jars and folders.
@@ -28,9 +27,6 @@ public final class ScenarioSource implements TargetSource {
      */
     public ScenarioSource(String scenario, List<Path> classPath) {
         this.scenario = scenario;
-        String[] parts = scenario.split("#", 2);
-        type = parts[0];
-        method = parts.length == 1 ? "" : parts[1];
         this.classPath = classPath;
         first = load();
     }
@@ -43,13 +39,7 @@ public final class ScenarioSource implements TargetSource {
     /** Loads a new factory, but the first call reuses {@link #factory}: weaving takes seconds. */
     @Override
     public TargetFactory another() {
-        synchronized (targetPaths) {
-            if (!firstTaken) {
-                firstTaken = true;
-                return first;
-            }
-        }
-        return load();
+        return firstTaken.getAndSet(true) ? load() : first;
     }
 
     /**
@@ -72,13 +62,13 @@ public final class ScenarioSource implements TargetSource {
     }
 
     private TargetFactory load() {
+        String[] parts = scenario.split("#", 2);
+        String method = parts.length == 1 ? "" : parts[1];
         TargetClassPath targetPath = null;
         try {
             targetPath = TargetClassPath.open(classPath, getClass().getClassLoader());
-            TargetFactory factory = factory(targetPath.load(SCENARIO_TARGETS), targetPath.load(type), method);
-            synchronized (targetPaths) {
-                targetPaths.add(targetPath);
-            }
+            TargetFactory factory = factory(targetPath.load(SCENARIO_TARGETS), targetPath.load(parts[0]), method);
+            targetPaths.add(targetPath);
             return factory;
         } catch (Throwable e) {
             // Close only this class loader, as the others are in use.
@@ -99,9 +89,7 @@ public final class ScenarioSource implements TargetSource {
 
     @Override
     public void close() {
-        synchronized (targetPaths) {
-            targetPaths.forEach(TargetClassPath::close);
-            targetPaths.clear();
-        }
+        targetPaths.forEach(TargetClassPath::close);
+        targetPaths.clear();
     }
 }

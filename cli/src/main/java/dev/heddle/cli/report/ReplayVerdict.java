@@ -41,11 +41,6 @@ public record ReplayVerdict(
         return judged(source, result, outcome instanceof Outcome.Violated v ? v.violation() : null);
     }
 
-    /** Returns the result of a replay that did not repeat the recorded execution. */
-    public static ReplayVerdict differing(ScheduleFile source, Replay.Result result, String difference) {
-        return of(source, result, ExitCode.DIVERGED, difference);
-    }
-
     private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
         String expected = source.schedule().header().violation();
         if (met == null) {
@@ -64,7 +59,8 @@ public record ReplayVerdict(
                         "a violation other than the recorded one (" + expected + ") occurred, " + what);
     }
 
-    private static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
+    /** Returns the result of a replay that the caller has judged. */
+    public static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
         return new ReplayVerdict(
                 source.name(), source, source.schedule().header().violation(), result, exit, message);
     }

@@ -61,7 +61,8 @@ public final class Catalog {
                 throw new UsageException("the target '" + name + "' is bundled, so that --classpath has no effect:"
                         + " remove it, or name a scenario class of your own");
             }
-            return TargetSource.of(bundled.get(name).get());
+            TargetFactory factory = bundled.get(name).get();
+            return () -> factory;
         }
         if (!classPath.isEmpty()) {
             return new ScenarioSource(name, classPath);

@@ -1,13 +1,13 @@
 package dev.heddle.runner.check;
 
+import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.runner.TargetSource;
-import dev.heddle.runner.Verification.Status;
 import dev.heddle.runner.Verification;
+import dev.heddle.runner.Verification.Status;
 import dev.heddle.runner.Verifier;
 import java.nio.file.Path;
 
@@ -16,7 +16,8 @@ record FreshLoaderVerifier(LoadedScenario scenario, Verdict verdict) implements 
     @Override
     public Verification verify(Path file, Schedule schedule) {
         try {
-            ResolvedTarget target = Check.open(TargetSource.of(scenario.forReplays()), schedule.header());
+            TargetFactory factory = scenario.forReplays();
+            ResolvedTarget target = Check.open(() -> factory, schedule.header());
             Outcome outcome = new Replay(schedule, false, 1, false)
                     .run(target.target(), target.invariants()).outcome();
             if (outcome instanceof Outcome.Violated violated

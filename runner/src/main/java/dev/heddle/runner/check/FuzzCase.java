@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.MinimizerOptions;
+import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.FuzzRun;
 import dev.heddle.runner.ResolvedTarget;
@@ -46,7 +47,8 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
                         .lookingAfresh();
         RunContext context = new RunContext(NOTES, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
         RunFiles files = RunFiles.in(folder(), options.header(), NOTES::note);
-        FuzzResult result = new FuzzRun(context, target, files, new FuzzRun.Plan(options, false, minimizer)).run();
+        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, minimizer, Distribution.NONE);
+        FuzzResult result = new FuzzRun(context, target, files, plan).run();
         result.primary().ifPresent(find -> {
             throw failure(find, target);
         });

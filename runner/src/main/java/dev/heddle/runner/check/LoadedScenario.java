@@ -38,12 +38,12 @@ final class LoadedScenario implements TargetSource {
     /** Returns the factories in turn, so that two workers never share static fields. */
     @Override
     public synchronized TargetFactory another() {
-        TargetFactory first = factory();
+        factory();
         int index = next++ % workers;
         if (index == factories.size()) {
             factories.add(source.another());
         }
-        return index == 0 ? first : factories.get(index);
+        return factories.get(index);
     }
 
     /** Returns the factory for replays. The search never uses it, so its static fields hold no state of the search. */
@@ -53,10 +53,5 @@ final class LoadedScenario implements TargetSource {
             forReplays = source.another();
         }
         return forReplays;
-    }
-
-    @Override
-    public void close() {
-        // The loaded classes stay in use, see the class comment.
     }
 }

@@ -36,8 +36,10 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
                 throw new UsageException("'" + name + "' is not a file; name a schedule, such as "
                         + path.resolve("found.schedule"));
             }
-            Schedule schedule = parsed(path, name);
+            Schedule schedule = ScheduleFormat.read(path, Faults.VOCABULARY);
             return new ScheduleFile(name, schedule, linesOfEvents(Files.readAllLines(path)));
+        } catch (ScheduleException e) {
+            throw new UsageException(e.getMessage(), e);
         } catch (IOException e) {
             throw new UsageException("'" + name + "' cannot be read: " + FileErrors.words(e), e);
         } catch (InvalidPathException e) {
@@ -75,14 +77,6 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
                     place(e.event()) + ": " + e.getMessage() + Likeness.hint(e.name(), e.known()), e);
         } catch (IllegalArgumentException | HookError e) {
             throw new UsageException(name + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static Schedule parsed(Path path, String name) throws IOException {
-        try {
-            return ScheduleFormat.read(path, Faults.VOCABULARY);
-        } catch (ScheduleException e) {
-            throw new UsageException(e.getMessage(), e);
         }
     }
 
