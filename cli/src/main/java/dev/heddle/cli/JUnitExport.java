@@ -36,7 +36,7 @@ final class JUnitExport {
     }
 
     void export(String file, Output output) {
-        RegressionTest test = RegressionTest.of(ScheduleFile.read(file), corpus);
+        RegressionTest test = new RegressionTest(ScheduleFile.read(file), Path.of(corpus));
         Path kept = test.keep();
         Path written = out == null ? null : test.write(Path.of(out));
         output.line("kept as " + kept);

@@ -9,21 +9,15 @@ import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 
-/**
- * A schedule kept in a corpus, and the JUnit test that replays it.
- *
- * @param testClass the test's qualified class name
- */
-public record RegressionTest(ScheduleFile file, String testClass, Path corpus) {
+/** A schedule kept in a corpus, and the JUnit test that replays it. */
+public record RegressionTest(ScheduleFile file, Path corpus) {
     /** File names that are too general for a corpus. */
     private static final Set<String> PLAIN = Set.of(
             "found.schedule", "minimized.schedule", "unverified.schedule", "unverified-minimized.schedule");
 
-    public static RegressionTest of(ScheduleFile file, String corpus) {
+    public RegressionTest {
         String scenario = file.schedule().header().target();
         if (!scenario.contains(".")) {
             throw new UsageException(file.name() + " is about the bundled target '" + scenario
@@ -32,7 +26,11 @@ public record RegressionTest(ScheduleFile file, String testClass, Path corpus) {
             throw new UsageException("cannot generate a test for the method " + scenario + "; copy " + file.name()
                     + " to " + corpus + ", where Heddle.check replays it");
         }
-        return new RegressionTest(file, scenario.replaceAll("\\$.*", "") + "Test", Path.of(corpus));
+    }
+
+    /** Returns the test's qualified class name. The test is in the package of the scenario. */
+    private String testClass() {
+        return file.schedule().header().target().replaceAll("\\$.*", "") + "Test";
     }
 
     /** Copies the schedule into the corpus unless it is there already. Returns its file. */
@@ -63,7 +61,7 @@ public record RegressionTest(ScheduleFile file, String testClass, Path corpus) {
 
     /** Writes the test class into a source folder. An existing class is kept, as it replays the whole corpus. */
     public Path write(Path sources) {
-        Path place = sources.resolve(testClass.replace('.', '/') + ".java");
+        Path place = sources.resolve(testClass().replace('.', '/') + ".java");
         try {
             if (!Files.exists(place)) {
                 Files.createDirectories(place.getParent());
@@ -83,42 +81,30 @@ public record RegressionTest(ScheduleFile file, String testClass, Path corpus) {
     /** Returns the source of the test class. */
     public String source() {
         Header header = file.schedule().header();
-        String scenario = header.target().replace('$', '.');
-        String scenarioPackage = packageOf(header.target());
-        List<String> lines = new ArrayList<>();
-        if (!packageOf(testClass).isEmpty()) {
-            lines.addAll(List.of("package " + packageOf(testClass) + ";", ""));
-        }
-        if (!scenarioPackage.equals(packageOf(testClass))) {
-            lines.add("import " + header.target().replaceAll("\\$.*", "") + ";");
-        }
-        lines.add("import dev.heddle.junit.HeddleTest;");
-        boolean udp = header.network() != NetworkKind.FIFO;
-        if (udp) {
-            lines.add("import dev.heddle.harness.schedule.NetworkKind;");
-        }
-        String type = scenario.substring(scenarioPackage.length() + 1) + ".class";
+        int dot = header.target().lastIndexOf('.');
+        String type = header.target().substring(dot + 1).replace('$', '.') + ".class";
         String path = corpus.toString().replace('\\', '/');
-        List<String> options = new ArrayList<>();
-        if (udp) {
-            options.add("network = NetworkKind." + header.network().name());
+        String imports = "import dev.heddle.junit.HeddleTest;";
+        String options = "";
+        if (header.network() != NetworkKind.FIFO) {
+            imports += "\nimport dev.heddle.harness.schedule.NetworkKind;";
+            options += ", network = NetworkKind." + header.network().name();
         }
         if (!path.equals("src/test/heddle")) {
-            options.add("corpus = \"" + path + "\"");
+            options += ", corpus = \"" + path + "\"";
         }
-        String arguments = options.isEmpty() ? type : "value = " + type + ", " + String.join(", ", options);
-        lines.addAll(List.of(
-                "",
-                "/** Replays the schedules of " + path + " that are about the scenario, then fuzzes it. */",
-                "class " + simple(testClass) + " {",
-                "    @HeddleTest(" + arguments + ")",
-                "    void holds() {}",
-                "}"));
-        return String.join("\n", lines) + "\n";
-    }
+        String arguments = options.isEmpty() ? type : "value = " + type + options;
+        return """
+                package %s;
 
-    private static String packageOf(String className) {
-        return className.contains(".") ? className.substring(0, className.lastIndexOf('.')) : "";
+                %s
+
+                /** Replays the schedules of %s that are about the scenario, then fuzzes it. */
+                class %s {
+                    @HeddleTest(%s)
+                    void holds() {}
+                }
+                """.formatted(header.target().substring(0, dot), imports, path, simple(testClass()), arguments);
     }
 
     private static String simple(String className) {
