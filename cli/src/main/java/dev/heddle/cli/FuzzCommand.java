@@ -3,7 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.BudgetOptions;
 import dev.heddle.cli.option.DistributionOptions;
 import dev.heddle.cli.option.DistributionOptions.Part;
-import dev.heddle.cli.option.MinimizeOptions;
+import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
@@ -12,7 +12,6 @@ import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.LocalQueue;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.Distribution;
@@ -115,13 +114,12 @@ final class FuzzCommand implements Callable<Integer> {
         output.seed(header.seed(), search.seedGiven());
         try (ResolvedTarget resolved = environment.open(header, configuration)) {
             CampaignOptions options = options(resolved);
-            MinimizerOptions minimizer = MinimizeOptions.ofFind(minimizeTime, options.jobs());
+            long minimizeNanos = DurationOption.nanos("--minimize-time", minimizeTime);
             TerminalListener listener = new TerminalListener(output, display, this::tell);
             RunFiles files = RunFiles.below(out, header, listener::note);
             output.heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
-            FuzzRun.Plan plan =
-                    new FuzzRun.Plan(options, coverage, minimizes() ? minimizer : null, processes);
+            FuzzRun.Plan plan = new FuzzRun.Plan(options, coverage, minimizes() ? minimizeNanos : 0, processes);
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment.control(), verifier());
             FuzzResult result = listener.during(() -> new FuzzRun(context, resolved, files, plan).run());

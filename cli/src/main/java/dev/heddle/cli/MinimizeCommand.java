@@ -2,7 +2,8 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.MinimizeOptions;
+import dev.heddle.cli.option.DurationOption;
+import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.MinimizeReport;
@@ -45,8 +46,11 @@ final class MinimizeCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions checks;
 
+    @Option(names = "--time", paramLabel = "DUR", description = "The time limit: 30s, 5m (default: no limit).")
+    private String time;
+
     @Mixin
-    private MinimizeOptions work;
+    private JobsOption jobs;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
     private String out = "runs";
@@ -61,7 +65,8 @@ final class MinimizeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        MinimizerOptions options = work.options();
+        MinimizerOptions options = new MinimizerOptions(
+                jobs.count(), MinimizerOptions.DEFAULT_REPLAYS, DurationOption.nanos("--time", time));
         Schedule schedule = checks.read(file).schedule();
         try (ResolvedTarget resolved = environment.open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);

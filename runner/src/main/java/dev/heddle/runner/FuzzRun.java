@@ -36,11 +36,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * The options of a run.
      *
      * @param coverage true to count what happens in all executions
-     * @param minimizer the limits of minimizing, or null to keep finds as they are
+     * @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are
      * @param distribution divides the campaign among processes
      */
-    public record Plan(
-            CampaignOptions campaign, boolean coverage, MinimizerOptions minimizer, Distribution distribution) {}
+    public record Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {}
 
     /** Runs the search to its end. */
     public FuzzResult run() {
@@ -137,14 +136,16 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     }
 
     private List<SavedFind> minimized(List<SavedFind> finds) {
-        if (plan.minimizer() == null) {
+        if (plan.minimizeNanos() == 0) {
             return finds;
         }
         CampaignOptions options = plan.campaign();
+        MinimizerOptions limits =
+                new MinimizerOptions(options.jobs(), MinimizerOptions.DEFAULT_REPLAYS, plan.minimizeNanos());
         Minimization minimization = new Minimization(context, target, files, new Minimization.Terms(
                 options.settings().faults(),
                 FreshExecutions.of(options.strategy(), options.settings(), options.run().maxDeliveries()),
-                plan.minimizer(), plan.distribution()));
+                limits.lookingAfresh(), plan.distribution()));
         List<SavedFind> minimized = new ArrayList<>(finds);
         int first = plan.distribution().firstToMinimize(finds.size());
         for (int i = 0; i < finds.size(); i++) {

@@ -34,10 +34,7 @@ public final class BudgetOptions {
     }
 
     public long timeNanos() {
-        if (time == null && executions != null) {
-            return Long.MAX_VALUE;
-        }
-        return DurationOption.nanos("--time", time == null ? DEFAULT_TIME : time);
+        return DurationOption.nanos("--time", time == null && executions == null ? DEFAULT_TIME : time);
     }
 
     public int jobs() {

@@ -7,9 +7,9 @@ import dev.heddle.runner.UsageException;
 public final class DurationOption {
     private DurationOption() {}
 
-    /** Parses a positive duration into nanoseconds. */
+    /** Parses a positive duration into nanoseconds. Returns {@link Long#MAX_VALUE} for an absent option. */
     public static long nanos(String option, String text) {
-        return Durations.nanos(text).orElseThrow(
+        return text == null ? Long.MAX_VALUE : Durations.nanos(text).orElseThrow(
                 () -> new UsageException("invalid duration '" + text + "' for " + option + "; " + Durations.FORM));
     }
 }

@@ -5,7 +5,6 @@ import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.FuzzRun;
@@ -42,12 +41,9 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
     public void run() {
         ResolvedTarget target = check.open(loaded, scenario);
         CampaignOptions options = check.campaign(target);
-        MinimizerOptions minimizer =
-                new MinimizerOptions(options.jobs(), MinimizerOptions.DEFAULT_REPLAYS, Long.MAX_VALUE)
-                        .lookingAfresh();
         RunContext context = new RunContext(NOTES, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
         RunFiles files = RunFiles.in(folder(), options.header(), NOTES::note);
-        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, minimizer, Distribution.NONE);
+        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, Long.MAX_VALUE, Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
         result.primary().ifPresent(find -> {
             throw failure(find, target);
