@@ -20,7 +20,6 @@ import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,11 +32,8 @@ import picocli.CommandLine.Spec;
         name = "audit",
         description = "Repeat executions with new actor systems and in other JVMs (other hash codes, iteration orders,"
                 + " locales, time zones, compilers), and name the first difference.")
-final class AuditCommand implements Callable<Integer> {
+final class AuditCommand extends Subcommand {
     private static final int DEFAULT_EXECUTIONS = 20;
-
-    private final Environment environment;
-    private final Output output;
 
     @Parameters(paramLabel = "TARGET|SCHEDULE", description = "A target, or a saved schedule.")
     private String subject;
@@ -67,11 +63,6 @@ final class AuditCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    AuditCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() throws Exception {
         if (executions < 1) {
@@ -81,23 +72,23 @@ final class AuditCommand implements Callable<Integer> {
             return Audit.SAME_ORDER;
         }
         Schedule schedule = ScheduleFile.orTarget(
-                environment.catalog().names(), subject, !configuration.classPath().paths().isEmpty());
+                environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
         Header asked = search.checks()
                 .in(schedule == null ? configuration.header(subject, search.seed()) : schedule.header());
         if (schedule == null) {
-            output.seed(asked.seed(), search.seedGiven());
+            output().seed(asked.seed(), search.seedGiven());
         }
         try (ResolvedTarget opened = schedule == null
-                ? environment.open(asked, configuration)
-                : environment.open(asked, configuration.classPath())) {
+                ? environment().open(asked, configuration)
+                : environment().open(asked, configuration.classPath())) {
             Header header = opened.header();
             AuditPlan plan = new AuditPlan(opened, schedule, search.runOptions(header, opened.target()),
                     search.strategy(header.timing()), search.settings(opened.target(), header), executions);
             if (record != null) {
                 return recordOnly(plan);
             }
-            output.heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
-            Audit audit = new Audit(plan, environment.freshJvm(), childArguments(header));
+            output().heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
+            Audit audit = new Audit(plan, environment().freshJvm(), childArguments(header));
             return report(audit.run(HangGuard.open(opened::another)), header);
         }
     }
@@ -105,8 +96,8 @@ final class AuditCommand implements Callable<Integer> {
     private int recordOnly(AuditPlan plan) {
         AuditPlan.Recorded recorded = plan.record(plan.target().target(), false, record);
         String message = recorded.message();
-        output.line(message != null ? message : extent(recorded.steps()) + " recorded in " + record);
-        output.result(JsonParts.result(recorded.exit(), message)
+        output().line(message != null ? message : extent(recorded.steps()) + " recorded in " + record);
+        output().result(JsonParts.result(recorded.exit(), message)
                 .put("executions", executions)
                 .put("events", recorded.steps())
                 .put("recording", record));
@@ -125,13 +116,13 @@ final class AuditCommand implements Callable<Integer> {
 
     private int report(Audit.Verdict verdict, Header header) {
         // The difference is printed even with --quiet.
-        lines(verdict).forEach(output::line);
+        lines(verdict).forEach(output()::line);
         if (verdict.exit() != ExitCode.OK) {
-            output.line("reproduce it with");
-            output.line(Launch.commandLine(childArguments(header)));
+            output().line("reproduce it with");
+            output().line(Launch.commandLine(childArguments(header)));
         }
         Difference difference = verdict.difference();
-        output.result(JsonParts.result(verdict.exit(), verdict.message())
+        output().result(JsonParts.result(verdict.exit(), verdict.message())
                 .put("target", header.target())
                 .put("bugs", header.bugs())
                 .put("seed", header.seed())

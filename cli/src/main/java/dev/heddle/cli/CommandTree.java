@@ -2,12 +2,12 @@ package dev.heddle.cli;
 
 import java.io.PrintWriter;
 import picocli.AutoComplete;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /** The root command. */
 @Command(
@@ -20,21 +20,31 @@ import picocli.CommandLine;
         usageHelpWidth = 100,
         showDefaultValues = false)
 final class CommandTree implements Runnable {
+    final Environment environment;
+    final Output output;
+    final ErrorReporter failures;
+
     @Spec
     private CommandSpec spec;
 
+    private CommandTree(Environment environment, Output output, ErrorReporter failures) {
+        this.environment = environment;
+        this.output = output;
+        this.failures = failures;
+    }
+
     /** Returns the root command with all subcommands. */
     static CommandLine of(Environment environment, Output output, ErrorReporter failures) {
-        return new CommandLine(new CommandTree())
-                .addSubcommand(new FuzzCommand(environment, output))
-                .addSubcommand(new MergeCommand(environment, output, failures))
-                .addSubcommand(new ReplayCommand(environment, output, failures))
-                .addSubcommand(new MinimizeCommand(environment, output))
-                .addSubcommand(new DebugCommand(environment, output))
-                .addSubcommand(new ReportCommand(environment, output))
-                .addSubcommand(new ExportCommand(environment, output))
-                .addSubcommand(new AuditCommand(environment, output))
-                .addSubcommand(new ListCommand(environment, output))
+        return new CommandLine(new CommandTree(environment, output, failures))
+                .addSubcommand(new FuzzCommand())
+                .addSubcommand(new MergeCommand())
+                .addSubcommand(new ReplayCommand())
+                .addSubcommand(new MinimizeCommand())
+                .addSubcommand(new DebugCommand())
+                .addSubcommand(new ReportCommand())
+                .addSubcommand(new ExportCommand())
+                .addSubcommand(new AuditCommand())
+                .addSubcommand(new ListCommand())
                 .addSubcommand("completion", new AutoComplete.GenerateCompletion())
                 .setOut(new PrintWriter(environment.out(), true))
                 .setErr(new PrintWriter(environment.err(), true))

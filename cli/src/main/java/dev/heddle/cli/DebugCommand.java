@@ -29,7 +29,6 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,10 +37,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code heddle debug}: steps through one execution, forwards and backwards. */
 @Command(name = "debug", description = "Step through an execution, forwards and backwards, and change it.")
-final class DebugCommand implements Callable<Integer> {
-    private final Environment environment;
-    private final Output output;
-
+final class DebugCommand extends Subcommand {
     @Parameters(paramLabel = "SCHEDULE|TARGET", description = "A saved schedule, or a target.")
     private String subject;
 
@@ -60,26 +56,21 @@ final class DebugCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions display;
 
-    DebugCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
-        if (output.json()) {
+        if (output().json()) {
             throw new UsageException(
                     "debug is interactive and has no --json; use 'replay --json' for the result of a schedule");
         }
         Schedule schedule = ScheduleFile.orTarget(
-                environment.catalog().names(), subject, !configuration.classPath().paths().isEmpty());
+                environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
         Header given = schedule == null ? configuration.header(subject, seed) : schedule.header();
         Header asked = invariants.names().isEmpty()
                 ? given
                 : given.withChecks(new Checks(invariants.names(), given.checks().every()));
         try (ResolvedTarget opened = schedule == null
-                ? environment.open(asked, configuration)
-                : environment.open(asked, configuration.classPath())) {
+                ? environment().open(asked, configuration)
+                : environment().open(asked, configuration.classPath())) {
             if (schedule != null) {
                 opened.checkNames(subject, schedule);
             }
@@ -102,7 +93,7 @@ final class DebugCommand implements Callable<Integer> {
         } catch (DebuggerException e) {
             throw new UsageException(e.getMessage(), e);
         } catch (UnrepeatableException e) {
-            output.note("heddle: " + e.getMessage());
+            output().remark(e.getMessage());
             return ExitCode.DIVERGED;
         }
     }
@@ -129,10 +120,10 @@ final class DebugCommand implements Callable<Integer> {
             try {
                 return new TerminalConsole(interpreter::completions, interrupt);
             } catch (IOException | IllegalStateException e) {
-                output.note("heddle: the terminal cannot be used (" + e.getMessage() + "); line editing is off");
+                output().remark("the terminal cannot be used (" + e.getMessage() + "); line editing is off");
             }
         }
-        return new PlainConsole(environment.in(), environment.out());
+        return new PlainConsole(environment().in(), environment().out());
     }
 
     private void greet(Session session, int events, Screen screen) {

@@ -63,8 +63,7 @@ record Environment(
     }
 
     Verifier verifier(ClassPathOption classPath, Output output) {
-        return new FreshJvmVerifier(
-                freshJvm, classPath.arguments(), control(), remark -> output.note("heddle: " + remark));
+        return new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), output::remark);
     }
 
     /** Returns a control that stops a run on Ctrl-C or SIGTERM. */

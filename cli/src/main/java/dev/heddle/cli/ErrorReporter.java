@@ -54,7 +54,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
 
     /** Reports a target that did something uncontrolled before the run began. */
     private int rejected(UncontrolledBehavior uncontrolled) {
-        output.note("heddle: rejected: " + uncontrolled.what());
+        output.remark("rejected: " + uncontrolled.what());
         uncontrolled.details().forEach(output::note);
         output.rejected(uncontrolled.what(), JsonParts.rejected(uncontrolled));
         return ExitCode.REJECTED;
@@ -72,7 +72,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
             return refused(e.getMessage(), null, e);
         }
         String report = internal(e);
-        output.note("heddle: " + report);
+        output.remark(report);
         output.failed(ExitCode.INTERNAL, report);
         return ExitCode.INTERNAL;
     }
@@ -88,7 +88,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
         String help = command == null || line.contains("(known: ")
                 ? ""
                 : " (see " + command.getCommandSpec().qualifiedName() + " --help)";
-        output.note("heddle: " + line + help);
+        output.remark(line + help);
         if (debugging()) {
             e.printStackTrace(output.err());
         }

@@ -8,7 +8,6 @@ import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.export.Mermaid;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,11 +15,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code heddle export}: a saved schedule in the format of another tool. */
 @Command(name = "export", description = "Export a saved schedule for another tool, or as a regression test.")
-final class ExportCommand implements Callable<Integer> {
+final class ExportCommand extends Subcommand {
     private static final String OUT = "--output";
-
-    private final Environment environment;
-    private final Output output;
 
     @Parameters(paramLabel = "SCHEDULE", description = "The file to export.")
     private String file;
@@ -46,16 +42,11 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--debug", description = "Log everything, with stack traces of errors.")
     private boolean debug;
 
-    ExportCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         classPath.check();
         if (junit.chosen() && !mermaid) {
-            junit.export(file, output);
+            junit.export(file, output());
             return ExitCode.OK;
         }
         Export export = export();
@@ -65,20 +56,20 @@ final class ExportCommand implements Callable<Integer> {
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment, checks.read(file), classPath);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
         ReplayVerdict verdict = recorded.verdict();
         if (!recorded.followed()) {
-            verdict.lines().forEach(output::note);
-            output.failed(verdict.exit(), verdict.message());
+            verdict.lines().forEach(output()::note);
+            output().failed(verdict.exit(), verdict.message());
             return verdict.exit();
         }
-        TextFile.write(environment, OUT, out == null ? TextFile.STANDARD_OUTPUT : out,
+        TextFile.write(environment(), OUT, out == null ? TextFile.STANDARD_OUTPUT : out,
                 export.write(recorded.execution().diagram()));
         if (verdict.exit() == ExitCode.NOT_REPRODUCED) {
-            output.note("heddle: " + verdict.lines().get(0));
+            output().remark(verdict.lines().get(0));
         }
         if (out != null) {
-            output.result(recorded.json().put("export", out));
+            output().result(recorded.json().put("export", out));
         }
         return recorded.exit();
     }

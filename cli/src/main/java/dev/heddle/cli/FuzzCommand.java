@@ -27,7 +27,6 @@ import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,10 +36,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code heddle fuzz}: searches for violations in random executions. */
 @Command(name = "fuzz", description = "Search for violations in random executions; save, verify and minimize them.")
-final class FuzzCommand implements Callable<Integer> {
-    private final Environment environment;
-    private final Output output;
-
+final class FuzzCommand extends Subcommand {
     @Parameters(paramLabel = "TARGET", description = "A bundled target, or with --classpath a scenario's class name.")
     private String target;
 
@@ -79,21 +75,16 @@ final class FuzzCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    FuzzCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         distribution.check(search.seedGiven());
         if (!distribution.hosts().isEmpty()) {
             try (SharedCampaign shared = JoinJar.load()
-                    .join(distribution.hosts(), distribution.address(), settings(), this::note)) {
+                    .join(distribution.hosts(), distribution.address(), settings(), output()::remark)) {
                 return run(shared);
             }
         } else if (!distribution.merged().isEmpty()) {
-            return run(MergedParts.read(distribution.merged(), settings(), this::note));
+            return run(MergedParts.read(distribution.merged(), settings(), output()::remark));
         }
         Part part = distribution.part();
         return run(part == null
@@ -101,31 +92,27 @@ final class FuzzCommand implements Callable<Integer> {
                 : options -> new LocalQueue(options, part.number() - 1, part.of()));
     }
 
-    private void note(String remark) {
-        output.note("heddle: " + remark);
-    }
-
     private CampaignSettings settings() {
-        return CommandSettings.of(spec, configuration.classPath().pathsFor(target, environment.catalog().names()));
+        return CommandSettings.of(spec, configuration.classPath().pathsFor(target, environment().catalog().names()));
     }
 
     private int run(Distribution processes) {
         Header header = search.checks().in(configuration.header(target, search.seed()));
-        output.seed(header.seed(), search.seedGiven());
-        try (ResolvedTarget resolved = environment.open(header, configuration)) {
+        output().seed(header.seed(), search.seedGiven());
+        try (ResolvedTarget resolved = environment().open(header, configuration)) {
             CampaignOptions options = options(resolved);
             long minimizeNanos = DurationOption.nanos("--minimize-time", minimizeTime);
-            TerminalListener listener = new TerminalListener(output, display, this::tell);
+            TerminalListener listener = new TerminalListener(output(), display, this::tell);
             RunFiles files = RunFiles.below(out, header, listener::note);
-            output.heading("seed " + header.seed() + ": " + target
+            output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
             FuzzRun.Plan plan = new FuzzRun.Plan(options, coverage, minimizes() ? minimizeNanos : 0, processes);
             double secondsBefore = Launch.secondsSinceStart();
-            RunContext context = new RunContext(listener, environment.control(), verifier());
+            RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = listener.during(() -> new FuzzRun(context, resolved, files, plan).run());
-            int exit = report(new FuzzReport(result, environment.interrupts().requested(), secondsBefore), files);
+            int exit = report(new FuzzReport(result, environment().interrupts().requested(), secondsBefore), files);
             if (result.finds().isEmpty()) {
-                needsOfBugs(resolved).forEach(this::note);
+                needsOfBugs(resolved).forEach(output()::remark);
             }
             return exit;
         }
@@ -137,7 +124,7 @@ final class FuzzCommand implements Callable<Integer> {
     }
 
     private Verifier verifier() {
-        return environment.verifier(configuration.classPath(), output);
+        return environment().verifier(configuration.classPath(), output());
     }
 
     private CampaignOptions options(ResolvedTarget resolved) {
@@ -165,9 +152,9 @@ final class FuzzCommand implements Callable<Integer> {
     /** Prints a find at once, with the command that replays it: minimizing takes a while. */
     private void tell(SavedFind find) {
         if (!display.quiet() && find.error() == null) {
-            FuzzReport.lines(find).forEach(output::line);
+            FuzzReport.lines(find).forEach(output()::line);
             if (find.replayable() && minimizes()) {
-                output.line("  replay it with " + verifier().command(find.schedule()));
+                output().line("  replay it with " + verifier().command(find.schedule()));
             }
         }
     }
@@ -183,21 +170,21 @@ final class FuzzCommand implements Callable<Integer> {
         Part part = distribution.part();
         if (part != null && !report.interrupted()) {
             Path saved = save(part, result, files);
-            output.note("heddle: the result of part " + part.number() + " of " + part.of() + " is in " + saved
+            output().remark("the result of part " + part.number() + " of " + part.of() + " is in " + saved
                     + "; when all parts have ended, run 'merge' with their folders");
         }
-        (display.quiet() ? report.essentials() : report.lines()).forEach(output::line);
+        (display.quiet() ? report.essentials() : report.lines()).forEach(output()::line);
         if (campaign != null && !display.quiet()) {
-            output.line("all finds are in " + FuzzReport.text(campaign));
+            output().line("all finds are in " + FuzzReport.text(campaign));
         }
-        report.errors().forEach(this::note);
+        report.errors().forEach(output()::remark);
         result.primary().filter(find -> find.schedule() != null && find.error() == null).ifPresent(find -> {
             if (!display.quiet()) {
-                output.line("replay it with");
+                output().line("replay it with");
             }
-            output.line(verifier().command(find.shortest()));
+            output().line(verifier().command(find.shortest()));
         });
-        output.result(json);
+        output().result(json);
         return report.exit();
     }
 

@@ -17,7 +17,6 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,10 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code heddle list}: lists targets, strategies and faults. */
 @Command(name = "list", description = "List targets (with bugs, options and invariants), strategies and faults.")
-final class ListCommand implements Callable<Integer> {
-    private final Environment environment;
-    private final Output output;
-
+final class ListCommand extends Subcommand {
     @Parameters(
             paramLabel = "TARGET",
             arity = "0..*",
@@ -81,26 +77,21 @@ final class ListCommand implements Callable<Integer> {
         }
     }
 
-    ListCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         if (targets.isEmpty() && !classPath.paths().isEmpty()) {
             throw new UsageException("--classpath needs the class name of a scenario, as in"
                     + " list com.example.MyScenario --classpath my.jar");
         }
-        List<Entry> entries = (targets.isEmpty() ? environment.catalog().names() : targets)
+        List<Entry> entries = (targets.isEmpty() ? environment().catalog().names() : targets)
                 .stream().map(this::entry).toList();
-        entries.forEach(entry -> entry.lines().forEach(output::line));
+        entries.forEach(entry -> entry.lines().forEach(output()::line));
         for (StrategyFactory strategy : Strategies.all()) {
-            output.line("strategy " + strategy.id() + ": " + strategy.summary());
+            output().line("strategy " + strategy.id() + ": " + strategy.summary());
         }
-        output.line("weights: " + String.join(", ", Strategies.moves()));
-        output.line("faults: " + String.join(", ", Faults.ids(Faults.ALL)));
-        output.result(new Json()
+        output().line("weights: " + String.join(", ", Strategies.moves()));
+        output().line("faults: " + String.join(", ", Faults.ids(Faults.ALL)));
+        output().result(new Json()
                 .put("targets", entries)
                 .put("strategies", Strategies.all().stream()
                         .map(s -> new Json().put("name", s.id()).put("summary", s.summary()))
@@ -112,7 +103,7 @@ final class ListCommand implements Callable<Integer> {
 
     private Entry entry(String name) {
         Header header = Header.of(name, TargetOptions.DEFAULT_NODES, 0);
-        try (ResolvedTarget fifo = environment.open(header, classPath)) {
+        try (ResolvedTarget fifo = environment().open(header, classPath)) {
             List<String> udp = null;
             String refusal = null;
             try {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,11 +19,7 @@ import picocli.CommandLine.Parameters;
  * which gives the result of a single-machine run.
  */
 @Command(name = "merge", description = "Combine the results of 'fuzz --share' into one report.")
-final class MergeCommand implements Callable<Integer> {
-    private final Environment environment;
-    private final Output output;
-    private final ErrorReporter failures;
-
+final class MergeCommand extends Subcommand {
     @Parameters(paramLabel = "FOLDER", arity = "1..*", description = "Folders with the results of all parts.")
     private List<Path> folders;
 
@@ -33,12 +28,6 @@ final class MergeCommand implements Callable<Integer> {
 
     @Mixin
     private OutputOptions display;
-
-    MergeCommand(Environment environment, Output output, ErrorReporter failures) {
-        this.environment = environment;
-        this.output = output;
-        this.failures = failures;
-    }
 
     @Override
     public Integer call() {
@@ -52,7 +41,7 @@ final class MergeCommand implements Callable<Integer> {
         arguments.addAll(List.of("--out", out));
         arguments.addAll(display.arguments());
         files.forEach(file -> arguments.addAll(List.of("--merged", file.toString())));
-        return CommandTree.of(environment, output, failures).execute(arguments.toArray(String[]::new));
+        return CommandTree.of(environment(), output(), failures()).execute(arguments.toArray(String[]::new));
     }
 
     private static List<Path> files(Path folder) {

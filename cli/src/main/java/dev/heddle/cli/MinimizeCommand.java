@@ -25,7 +25,6 @@ import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,10 +32,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code heddle minimize}: minimizes a saved schedule. */
 @Command(name = "minimize", description = "Make a saved schedule as short as possible.")
-final class MinimizeCommand implements Callable<Integer> {
-    private final Environment environment;
-    private final Output output;
-
+final class MinimizeCommand extends Subcommand {
     @Parameters(paramLabel = "SCHEDULE", description = "The file to minimize. It is not changed.")
     private String file;
 
@@ -58,28 +54,23 @@ final class MinimizeCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions display;
 
-    MinimizeCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         MinimizerOptions options = new MinimizerOptions(
                 jobs.count(), MinimizerOptions.DEFAULT_REPLAYS, DurationOption.nanos("--time", time));
         Schedule schedule = checks.read(file).schedule();
-        try (ResolvedTarget resolved = environment.open(schedule.header(), classPath)) {
+        try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
-            TerminalListener listener = new TerminalListener(output, display, find -> {});
+            TerminalListener listener = new TerminalListener(output(), display, find -> {});
             RunFiles files = RunFiles.below(out, schedule.header(), listener::note);
-            RunContext context = new RunContext(listener, environment.control(), verifier());
+            RunContext context = new RunContext(listener, environment().control(), verifier());
             Minimization.Terms terms =
                     new Minimization.Terms(
                             resolved.target().faults(), FreshExecutions.BY_DEFAULT, options, Distribution.NONE);
             Header header = schedule.header().withNodes(resolved.header().nodes());
             MinimizedFind result = listener.during(() -> new Minimization(context, resolved, files, terms)
                     .run(new Schedule(header, schedule.events()), 0));
-            Path page = !result.replayable() || environment.interrupts().requested()
+            Path page = !result.replayable() || environment().interrupts().requested()
                     ? null
                     : new ReportFile(context, resolved, files, null)
                             .write(ReportFile.NAME, schedule, Path.of(file), result);
@@ -90,23 +81,23 @@ final class MinimizeCommand implements Callable<Integer> {
     }
 
     private Verifier verifier() {
-        return environment.verifier(classPath, output);
+        return environment().verifier(classPath, output());
     }
 
     private int report(MinimizedFind result, Path page) {
-        int exit = environment.interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
+        int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
         List<String> lines = new MinimizeReport(result).lines();
-        (display.quiet() ? lines.subList(0, 1) : lines).forEach(output::line);
+        (display.quiet() ? lines.subList(0, 1) : lines).forEach(output()::line);
         if (page != null && !display.quiet()) {
-            output.line("see it in " + page);
+            output().line("see it in " + page);
         }
         if (result.replayable()) {
             if (!display.quiet()) {
-                output.line("replay it with");
+                output().line("replay it with");
             }
-            output.line(verifier().command(result.schedule()));
+            output().line(verifier().command(result.schedule()));
         }
-        output.result(json(result, exit).put("report", page));
+        output().result(json(result, exit).put("report", page));
         return exit;
     }
 

@@ -67,6 +67,11 @@ final class Output {
         err.println(line);
     }
 
+    /** Prints a note that begins with the name of the program. */
+    void remark(String message) {
+        note("heddle: " + message);
+    }
+
     /** Prints the result if {@code --json} was given. Ignores all calls but the first. */
     synchronized void result(Json object) {
         if (json && !said) {

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,11 +28,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code heddle replay}: replays saved schedules. */
 @Command(name = "replay", description = "Replay saved schedules, and check that the same violation occurs.")
-final class ReplayCommand implements Callable<Integer> {
-    private final Environment environment;
-    private final Output output;
-    private final ErrorReporter failures;
-
+final class ReplayCommand extends Subcommand {
     @Parameters(paramLabel = "SCHEDULE", arity = "1..*", description = "The files to replay.")
     private List<String> files = new ArrayList<>();
 
@@ -64,12 +59,6 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions display;
 
-    ReplayCommand(Environment environment, Output output, ErrorReporter failures) {
-        this.environment = environment;
-        this.output = output;
-        this.failures = failures;
-    }
-
     @Override
     public Integer call() {
         if (times < 1) {
@@ -86,13 +75,13 @@ final class ReplayCommand implements Callable<Integer> {
             ReplayVerdict verdict = replayOrSay(file);
             verdicts.add(verdict);
             if (verdict.result() == null) {
-                output.note("heddle: " + verdict.message());
+                output().remark(verdict.message());
             } else {
-                (display.quiet() ? verdict.lines().subList(0, 1) : verdict.lines()).forEach(output::line);
+                (display.quiet() ? verdict.lines().subList(0, 1) : verdict.lines()).forEach(output()::line);
             }
         }
         ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
-        output.result(JsonParts.result(deciding.exit(), deciding.message())
+        output().result(JsonParts.result(deciding.exit(), deciding.message())
                 .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList()));
         return deciding.exit();
     }
@@ -106,7 +95,7 @@ final class ReplayCommand implements Callable<Integer> {
             return ReplayVerdict.rejected(file, e.behavior());
         } catch (Throwable e) {
             // An error in one schedule, such as exhausted memory, does not stop the others.
-            return ReplayVerdict.failed(file, ExitCode.INTERNAL, failures.internal(e));
+            return ReplayVerdict.failed(file, ExitCode.INTERNAL, failures().internal(e));
         }
     }
 
@@ -116,13 +105,13 @@ final class ReplayCommand implements Callable<Integer> {
                 ? read
                 : read.withHeader(read.schedule().header().withBugs(TargetOptions.ids(bugs)));
         Header header = source.schedule().header();
-        try (ResolvedTarget resolved = environment.open(header, classPath)) {
+        try (ResolvedTarget resolved = environment().open(header, classPath)) {
             boolean compared = !lenient && bugs.isEmpty() && Files.exists(SecondHashes.beside(Path.of(file)));
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants()));
             if (trace != null && result.record() != null) {
-                TextFile.write(environment, "--trace", trace, replay.trace(result, resolved));
+                TextFile.write(environment(), "--trace", trace, replay.trace(result, resolved));
             }
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())

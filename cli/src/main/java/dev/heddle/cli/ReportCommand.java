@@ -8,7 +8,6 @@ import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,11 +15,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code heddle report}: writes an HTML page about a saved schedule. */
 @Command(name = "report", description = "Write an HTML page about a saved schedule.")
-final class ReportCommand implements Callable<Integer> {
+final class ReportCommand extends Subcommand {
     private static final String OUT = "--output";
-
-    private final Environment environment;
-    private final Output output;
 
     @Parameters(paramLabel = "SCHEDULE", description = "The file to show.")
     private String file;
@@ -40,19 +36,14 @@ final class ReportCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions display;
 
-    ReportCommand(Environment environment, Output output) {
-        this.environment = environment;
-        this.output = output;
-    }
-
     @Override
     public Integer call() {
         if (page != null) {
             TextFile.check(OUT, page, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment, checks.read(file), classPath);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
         if (!recorded.followed()) {
-            recorded.verdict().lines().forEach(output::line);
+            recorded.verdict().lines().forEach(output()::line);
             return finished(recorded, null);
         }
         String written = page == null
@@ -62,16 +53,17 @@ final class ReportCommand implements Callable<Integer> {
         arguments.addAll(checks.arguments());
         arguments.addAll(classPath.arguments());
         String command = Launch.replayCommand(file, arguments);
-        TextFile.write(environment, OUT, written, new ReportPage(List.of(recorded.execution()), command, null).html());
+        ReportPage report = new ReportPage(List.of(recorded.execution()), command, null);
+        TextFile.write(environment(), OUT, written, report.html());
         if (!display.quiet()) {
-            output.line(recorded.verdict().lines().get(0));
+            output().line(recorded.verdict().lines().get(0));
         }
-        output.line("report: " + written);
+        output().line("report: " + written);
         return finished(recorded, written);
     }
 
     private int finished(RecordedSchedule recorded, String written) {
-        output.result(recorded.json().put("violation", recorded.verdict().violation()).put("report", written));
+        output().result(recorded.json().put("violation", recorded.verdict().violation()).put("report", written));
         return recorded.exit();
     }
 }

@@ -38,7 +38,7 @@ final class TerminalListener implements RunListener {
     @Override
     public void note(String message) {
         progress.clear();
-        output.note("heddle: " + message);
+        output.remark(message);
     }
 
     @Override

@@ -1,0 +1,22 @@
+package dev.heddle.cli;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ParentCommand;
+
+/** A command of {@code heddle}. Calling it returns the exit code. */
+abstract class Subcommand implements Callable<Integer> {
+    @ParentCommand
+    private CommandTree root;
+
+    final Environment environment() {
+        return root.environment;
+    }
+
+    final Output output() {
+        return root.output;
+    }
+
+    final ErrorReporter failures() {
+        return root.failures;
+    }
+}
