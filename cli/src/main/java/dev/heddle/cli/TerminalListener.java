@@ -1,10 +1,11 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.OutputOptions;
-import dev.heddle.cli.text.ProgressLine;
 import dev.heddle.cli.text.Terminal;
+import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.SavedFind;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -13,31 +14,38 @@ import org.slf4j.LoggerFactory;
 /** Shows the progress of a run on the terminal, and each find as soon as it is saved. */
 final class TerminalListener implements RunListener {
     private static final Logger LOG = LoggerFactory.getLogger(TerminalListener.class);
+    private static final long REDRAW_NANOS = 250_000_000L;
+    private static final int WIDTH = 79;
 
     private final Output output;
-    private final ProgressLine progress;
+    private final boolean showsProgress;
     private final Consumer<SavedFind> finds;
+    private long drawnNanos = WallClock.nanos();
+    private int drawnLines;
 
     TerminalListener(Output output, OutputOptions display, Consumer<SavedFind> finds) {
         this.output = output;
-        progress = new ProgressLine(output.err(), Terminal.present() && !display.quiet());
+        showsProgress = Terminal.present() && !display.quiet();
         this.finds = finds;
     }
 
     @Override
     public void found(SavedFind find) {
-        progress.clear();
+        draw("");
         finds.accept(find);
     }
 
     @Override
     public void progress(Supplier<String> status) {
-        progress.update(status);
+        if (showsProgress && WallClock.nanos() - drawnNanos >= REDRAW_NANOS) {
+            drawnNanos = WallClock.nanos();
+            draw(status.get());
+        }
     }
 
     @Override
     public void note(String message) {
-        progress.clear();
+        draw("");
         output.remark(message);
     }
 
@@ -51,7 +59,19 @@ final class TerminalListener implements RunListener {
         try {
             return work.get();
         } finally {
-            progress.clear();
+            draw("");
+        }
+    }
+
+    /** Replaces the progress lines. An empty status removes them. */
+    private void draw(String status) {
+        // A line that wraps could not be replaced.
+        List<String> lines = status.lines().map(line -> line.substring(0, Math.min(WIDTH, line.length()))).toList();
+        if (drawnLines > 0 || !lines.isEmpty()) {
+            String erase = "\r" + "\u001b[A".repeat(Math.max(0, drawnLines - 1)) + "\u001b[J";
+            output.err().print(erase + String.join(System.lineSeparator(), lines));
+            output.err().flush();
+            drawnLines = lines.size();
         }
     }
 }
