@@ -65,9 +65,7 @@ final class AuditCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        if (executions < 1) {
-            throw new UsageException("--executions must be at least 1, was " + executions);
-        }
+        UsageException.requirePositive("--executions", executions);
         if (record != null && Audit.hasOrderOfParent()) {
             return Audit.SAME_ORDER;
         }

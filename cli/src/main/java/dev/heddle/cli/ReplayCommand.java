@@ -61,9 +61,7 @@ final class ReplayCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        if (times < 1) {
-            throw new UsageException("--times must be at least 1, was " + times);
-        }
+        UsageException.requirePositive("--times", times);
         if (trace != null) {
             TextFile.check("--trace", trace, files.get(0));
         }

@@ -27,10 +27,7 @@ public final class BudgetOptions {
     private boolean keepGoing;
 
     public long executions() {
-        if (executions != null && executions < 1) {
-            throw new UsageException("--executions must be at least 1, was " + executions);
-        }
-        return executions == null ? Long.MAX_VALUE : executions;
+        return executions == null ? Long.MAX_VALUE : UsageException.requirePositive("--executions", executions);
     }
 
     public long timeNanos() {

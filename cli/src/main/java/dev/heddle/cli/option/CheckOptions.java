@@ -38,12 +38,9 @@ public final class CheckOptions {
 
     /** Returns the header with the checks that were given on the command line, if any. */
     public Header in(Header header) {
-        if (every != null && every < 1) {
-            throw new UsageException("--check-every must be at least 1, was " + every);
-        }
         Checks recorded = header.checks();
         return header.withChecks(new Checks(
                 invariants.names().isEmpty() ? recorded.invariants() : invariants.names(),
-                every == null ? recorded.every() : every));
+                every == null ? recorded.every() : UsageException.requirePositive("--check-every", every)));
     }
 }

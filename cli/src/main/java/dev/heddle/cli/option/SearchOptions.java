@@ -87,12 +87,9 @@ public final class SearchOptions {
     }
 
     public RunOptions runOptions(Header header, Target target) {
-        if (maxDeliveries == null) {
-            return RunOptions.of(header).withMaxDeliveries(target.preferences().maxDeliveries());
-        } else if (maxDeliveries < 1) {
-            throw new UsageException("--max-deliveries must be at least 1, was " + maxDeliveries);
-        }
-        return RunOptions.of(header).withMaxDeliveries(maxDeliveries);
+        return RunOptions.of(header).withMaxDeliveries(maxDeliveries == null
+                ? target.preferences().maxDeliveries()
+                : UsageException.requirePositive("--max-deliveries", maxDeliveries));
     }
 
     public FuzzSettings settings(Target target, Header header) {
