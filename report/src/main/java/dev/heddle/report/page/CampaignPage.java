@@ -1,8 +1,8 @@
 package dev.heddle.report.page;
 
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.report.page.Document.Part;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
  * @param violations one of each kind, in the order in which they were found
  */
 public record CampaignPage(String subject, List<Figure> figures, List<Kind> violations, List<Section> sections) {
-
     /** A number with its label. */
     public record Figure(String value, String meaning) {}
 
@@ -51,15 +50,15 @@ public record CampaignPage(String subject, List<Figure> figures, List<Kind> viol
         int kinds = violations.size();
         String some = kinds == 1 ? "One kind of violation" : Quantity.of(kinds, "kind") + " of violation";
         String headline = kinds == 0 ? "No violation" : some;
-        return Document.filled(Document.resource("campaign.html"), List.of(
-                new Part("@policy@", Document.policy("", style)),
-                new Part("@style@", style),
-                new Part("@passed@", kinds == 0 ? "passed" : ""),
-                new Part("@subject@", Document.escaped(subject)),
-                new Part("@headline@", headline),
-                new Part("@figures@", figures.stream().map(CampaignPage::figure).collect(Collectors.joining("\n"))),
-                new Part("@violations@", violations.stream().map(CampaignPage::kind).collect(Collectors.joining("\n"))),
-                new Part("@sections@", sections.stream().map(Section::html).collect(Collectors.joining("\n")))));
+        return Document.filled("campaign.html", Map.of(
+                "@policy@", Document.policy("", style),
+                "@style@", style,
+                "@passed@", kinds == 0 ? "passed" : "",
+                "@subject@", Document.escaped(subject),
+                "@headline@", headline,
+                "@figures@", figures.stream().map(CampaignPage::figure).collect(Collectors.joining("\n")),
+                "@violations@", violations.stream().map(CampaignPage::kind).collect(Collectors.joining("\n")),
+                "@sections@", sections.stream().map(Section::html).collect(Collectors.joining("\n"))));
     }
 
     private static String figure(Figure figure) {

@@ -7,25 +7,20 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Fills HTML templates, and writes their content security policies. */
 final class Document {
-    /** A placeholder and its replacement, which is inserted verbatim. */
-    record Part(String mark, String text) {}
+    private static final Pattern PLACEHOLDER = Pattern.compile("@[a-z]+@");
 
     private Document() {}
 
-    /** Fills a template; the parts must be in the order of their placeholders. */
-    static String filled(String template, List<Part> parts) {
-        StringBuilder page = new StringBuilder();
-        int from = 0;
-        for (Part part : parts) {
-            int at = template.indexOf(part.mark(), from);
-            page.append(template, from, at).append(part.text());
-            from = at + part.mark().length();
-        }
-        return page.append(template.substring(from)).toString();
+    /** Returns a template resource with its placeholders replaced. The parts are inserted verbatim. */
+    static String filled(String template, Map<String, String> parts) {
+        return PLACEHOLDER.matcher(resource(template))
+                .replaceAll(placeholder -> Matcher.quoteReplacement(parts.get(placeholder.group())));
     }
 
     /** Returns a content security policy that allows only the given style and script, if any. */

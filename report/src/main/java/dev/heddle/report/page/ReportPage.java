@@ -1,8 +1,8 @@
 package dev.heddle.report.page;
 
 import dev.heddle.report.json.Json;
-import dev.heddle.report.page.Document.Part;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -34,10 +34,10 @@ public record ReportPage(List<RecordedExecution> executions, String replay, Stri
                 .put("replay", replay)
                 .put("campaign", campaign)
                 .put("executions", executions.stream().map(RecordedExecution::json).toList());
-        return Document.filled(Document.resource("page.html"), List.of(
-                new Part("@policy@", Document.policy(script, style)),
-                new Part("@style@", style),
-                new Part("@data@", data.toString()),
-                new Part("@script@", script)));
+        return Document.filled("page.html", Map.of(
+                "@policy@", Document.policy(script, style),
+                "@style@", style,
+                "@data@", data.toString(),
+                "@script@", script));
     }
 }
