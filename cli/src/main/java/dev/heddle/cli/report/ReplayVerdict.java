@@ -17,13 +17,11 @@ import java.util.Locale;
  *
  * @param file the schedule's name
  * @param source the schedule, or null if it could not be replayed
- * @param expected the recorded violation's shape, or empty
  * @param result the replay, or null if the schedule could not be replayed
  * @param exit the exit code
  * @param message a one-line summary
  */
-public record ReplayVerdict(
-        String file, ScheduleFile source, String expected, Replay.Result result, int exit, String message) {
+public record ReplayVerdict(String file, ScheduleFile source, Replay.Result result, int exit, String message) {
     private static final int MAX_SKIPPED_SHOWN = 12;
 
     /** Compares a replay with the recorded violation. */
@@ -61,20 +59,18 @@ public record ReplayVerdict(
 
     /** Returns the result of a replay that the caller has judged. */
     public static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
-        return new ReplayVerdict(
-                source.name(), source, source.schedule().header().violation(), result, exit, message);
+        return new ReplayVerdict(source.name(), source, result, exit, message);
     }
 
     /** Returns the result for a target that did something uncontrolled before the replay began. */
     public static ReplayVerdict rejected(String file, UncontrolledBehavior uncontrolled) {
-        return new ReplayVerdict(file, null, "",
-                Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
+        return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
                 ExitCode.REJECTED, uncontrolled.what());
     }
 
     /** Returns the result for a schedule that could not be replayed. */
     public static ReplayVerdict failed(String file, int exit, String message) {
-        return new ReplayVerdict(file, null, "", null, exit, message);
+        return new ReplayVerdict(file, null, null, exit, message);
     }
 
     public String outcome() {
@@ -82,6 +78,7 @@ public record ReplayVerdict(
     }
 
     public Json json() {
+        String expected = source == null ? "" : source.schedule().header().violation();
         Outcome outcome = result == null ? null : result.outcome();
         return new Json()
                 .put("schedule", file)
@@ -116,17 +113,18 @@ public record ReplayVerdict(
                 .put("text", source.text(event));
     }
 
+    /** Returns the text about a schedule that has a {@link #result}. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add(file + ": " + message + (result == null ? "" : figures()));
-        if (result != null && result.outcome() instanceof Outcome.Diverged d) {
+        lines.add(file + ": " + message + figures());
+        if (result.outcome() instanceof Outcome.Diverged d) {
             lines.addAll(new DivergenceReport(source, d.divergence()).lines());
             lines.add("  if the schedule was edited, that is the likely cause: an event needs the earlier events that"
                     + " lead to it");
             lines.add("    undo the edit, replace the event with a pending one, or skip impossible events with"
                     + " --lenient");
             lines.addAll(suspects("other possible causes"));
-        } else if (result != null && result.outcome() instanceof Outcome.Rejected r) {
+        } else if (result.outcome() instanceof Outcome.Rejected r) {
             lines.addAll(r.uncontrolled().details());
         } else if (exit == ExitCode.DIVERGED) {
             lines.addAll(suspects("possible causes"));
@@ -136,7 +134,7 @@ public record ReplayVerdict(
     }
 
     private List<String> skippedLines() {
-        List<Integer> skipped = result == null ? List.of() : result.skippedEvents();
+        List<Integer> skipped = result.skippedEvents();
         List<String> lines = new ArrayList<>();
         for (int event : skipped.subList(0, Math.min(MAX_SKIPPED_SHOWN, skipped.size()))) {
             lines.add("  skipped " + source.place(event) + ": " + Shortened.line(source.text(event)));
