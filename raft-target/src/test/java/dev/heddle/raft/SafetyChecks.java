@@ -132,7 +132,7 @@ final class SafetyChecks {
                     + committed.get((int) step.index() - 1).entry);
         }
         if (step.result() != null && step.entry().command() instanceof ClientCommand command) {
-            String other = results.putIfAbsent(command.session() + command.sequence(), step.result());
+            String other = results.putIfAbsent(command.session() + "#" + command.sequence(), step.result());
             if (other != null && !other.equals(step.result())) {
                 fail("exactly-once", command + " resulted in " + other + " and " + step.result());
             }

@@ -75,6 +75,7 @@ class SimulationTest {
             violation = new Simulation(seed, world(world), rules).firstViolation(STEPS);
         }
         assertNotNull(violation, bug + " was not found");
+        assertTrue(violation.startsWith(property), bug + " does not violate " + property + ": " + violation);
     }
 
     @Test
