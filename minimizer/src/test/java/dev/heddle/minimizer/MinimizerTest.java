@@ -316,6 +316,27 @@ class MinimizerTest {
     }
 
     @Test
+    void slowReplaysStayWithinTheTimeLimit() {
+        long replayNanos = 10;
+        for (long limitNanos = 2 * replayNanos; limitNanos < 20 * replayNanos; limitNanos += 7) {
+            AtomicLong clock = new AtomicLong();
+            Function<List<Event>, Violation> slow = events -> {
+                clock.addAndGet(replayNanos);
+                return THREE_AND_SEVENTY.apply(events);
+            };
+
+            Minimized result = new Minimizer(
+                            () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 800, limitNanos),
+                            MinimizerListener.NONE, clock::get)
+                    .run(first(500));
+
+            assertEquals(Ending.TIME, result.ending());
+            assertTrue(result.nanos() <= limitNanos, result.nanos() + " of " + limitNanos);
+            assertTrue(result.nanos() > limitNanos - 3 * replayNanos, result.nanos() + " of " + limitNanos);
+        }
+    }
+
+    @Test
     void listenerReceivesTheBestResultSoFar() {
         Execution[] last = new Execution[1];
         Minimized result = new Minimizer(
