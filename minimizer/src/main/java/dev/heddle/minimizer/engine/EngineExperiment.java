@@ -61,15 +61,16 @@ public final class EngineExperiment implements Experiment {
     @Override
     public Execution run(Candidate candidate) {
         Header header = candidate.schedule().header();
-        if (header.timing().simulated()) {
-            return timed(candidate.schedule());
-        }
         replay = new GuidedReplay(candidate);
-        SkipKnownFairEnds strategy = new SkipKnownFairEnds(replay, header, fairEnds);
         Coordinator coordinator = coordinator(header.nodes());
         if (coordinator == null) {
             return null;
         }
+        if (header.timing().simulated()) {
+            Strategy timed = new TimedReplay(candidate.schedule().events(), 0);
+            return execution(coordinator, header, outcome(coordinator, header.seed(), timed));
+        }
+        SkipKnownFairEnds strategy = new SkipKnownFairEnds(replay, header, fairEnds);
         Outcome outcome = outcome(coordinator, header.seed(), strategy);
         if (strategy.knownResult() != null) {
             return strategy.knownResult().orElse(null);
@@ -77,14 +78,6 @@ public final class EngineExperiment implements Experiment {
         Execution execution = execution(coordinator, header, outcome);
         strategy.finished(execution);
         return execution;
-    }
-
-    private Execution timed(Schedule schedule) {
-        Coordinator coordinator = coordinator(schedule.header().nodes());
-        TimedReplay timed = new TimedReplay(schedule.events(), 0);
-        return coordinator == null
-                ? null
-                : execution(coordinator, schedule.header(), outcome(coordinator, schedule.header().seed(), timed));
     }
 
     /** In simulated time no message can replace another one, so all matchings are equivalent. */

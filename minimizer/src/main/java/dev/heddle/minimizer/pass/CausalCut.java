@@ -1,13 +1,10 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -16,18 +13,13 @@ import java.util.List;
  * Removes events outside the causal past of the violation: of the last step, and optionally of the nodes involved.
  * Tries both keeping and removing commands and faults that ran on no node.
  */
-final class CausalCut implements Pass {
-    @Override
-    public String name() {
-        return "causal cut";
+final class CausalCut extends ListPass {
+    CausalCut() {
+        super("causal cut");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new CandidateQueue(current, CausalCut::cuts);
-    }
-
-    private static List<Candidate> cuts(Execution current) {
+    List<Candidate> candidates(Execution current) {
         int size = current.events().size();
         if (size == 0) {
             return List.of();

@@ -1,31 +1,23 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
 /** Replaces the texts of commands by simpler ones that the execution already has. */
-final class CommandTexts implements Pass {
-    @Override
-    public String name() {
-        return "commands";
+final class CommandTexts extends ListPass {
+    CommandTexts() {
+        super("commands");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new CandidateQueue(current, CommandTexts::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current) {
+    List<Candidate> candidates(Execution current) {
         List<Event> events = current.events();
         List<String> texts = events.stream()
                 .map(EventShape::commandText)

@@ -1,13 +1,10 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -17,18 +14,13 @@ import java.util.stream.IntStream;
  * Removes half of the commands and faults, then quarters, and so on. A fault is removed together with the event that
  * ends it.
  */
-final class Externals implements Pass {
-    @Override
-    public String name() {
-        return "commands, faults";
+final class Externals extends ListPass {
+    Externals() {
+        super("commands, faults");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new CandidateQueue(current, Externals::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current) {
+    List<Candidate> candidates(Execution current) {
         List<BitSet> atoms = atoms(current.events());
         List<Candidate> candidates = new ArrayList<>();
         for (int size = atoms.size(); size >= 1; size /= 2) {

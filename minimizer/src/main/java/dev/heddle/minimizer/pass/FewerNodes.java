@@ -1,6 +1,5 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -8,8 +7,6 @@ import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,18 +19,13 @@ import java.util.Set;
  *
  * <p>Two nodes are also removed at once, since a violation in four nodes may be possible in two but not in three.
  */
-final class FewerNodes implements Pass {
-    @Override
-    public String name() {
-        return "fewer nodes";
+final class FewerNodes extends ListPass {
+    FewerNodes() {
+        super("fewer nodes");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new CandidateQueue(current, FewerNodes::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current) {
+    List<Candidate> candidates(Execution current) {
         int count = current.nodes().size();
         List<Candidate> candidates = new ArrayList<>();
         for (int i = count - 1; i >= 0 && count > 1; i--) {

@@ -1,29 +1,20 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
-import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Replaces faults by {@linkplain Event#milderForms milder} ones, such as a partition by a connection reset. */
-final class MilderFaults implements Pass {
-    @Override
-    public String name() {
-        return "milder faults";
+final class MilderFaults extends SweepPass {
+    MilderFaults() {
+        super("milder faults");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new Sweep(current, order, e -> e.events().size(), MilderFaults::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current, int place) {
+    List<Candidate> candidates(Execution current, int place) {
         List<Event> events = current.events();
         List<Candidate> candidates = new ArrayList<>();
         for (Event milder : events.get(place).milderForms()) {

@@ -1,30 +1,22 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.fault.PartitionFault.HealAll;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Replaces a fair end by its events, so that other passes can remove them. */
-final class NoFairEnd implements Pass {
-    @Override
-    public String name() {
-        return "no fair end";
+final class NoFairEnd extends ListPass {
+    NoFairEnd() {
+        super("no fair end");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new CandidateQueue(current, NoFairEnd::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current) {
+    List<Candidate> candidates(Execution current) {
         int place = EventShape.fairEnd(current.events());
         if (place < 0) {
             return List.of();

@@ -1,13 +1,10 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import dev.heddle.minimizer.Size;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,20 +15,15 @@ import java.util.Map;
 import java.util.Set;
 
 /** Renames nodes and clients in the order of their first events, and merges clients. */
-final class NodeNames implements Pass {
+final class NodeNames extends ListPass {
     private static final String AFTER_BOOTS = "c";
 
-    @Override
-    public String name() {
-        return "names";
+    NodeNames() {
+        super("names");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new CandidateQueue(current, NodeNames::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current) {
+    List<Candidate> candidates(Execution current) {
         List<Candidate> candidates = new ArrayList<>();
         candidates.addAll(renamed(current, canonical(current)));
         for (int i = 0; i < current.nodes().size(); i++) {

@@ -1,14 +1,11 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.world.At;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,21 +13,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Rounds the times of interventions and of the schedule's end. */
-final class RoundTimes implements Pass {
+final class RoundTimes extends SweepPass {
     private static final long LARGEST_UNIT = 10_000_000_000L;
     private static final long SMALLEST_UNIT = 1000;
 
-    @Override
-    public String name() {
-        return "round times";
+    RoundTimes() {
+        super("round times");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new Sweep(current, order, e -> e.events().size(), RoundTimes::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current, int place) {
+    List<Candidate> candidates(Execution current, int place) {
         List<Event> events = current.events();
         At event = (At) events.get(place);
         long before = place == 0 ? 0 : ((At) events.get(place - 1)).nanos();

@@ -1,15 +1,11 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.fault.End;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.At;
 import dev.heddle.minimizer.Candidate;
-import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,18 +13,13 @@ import java.util.List;
  * Removes single events, and each fault together with the event that ends it. If this pass finds nothing, the execution
  * is 1-minimal.
  */
-final class Singles implements Pass {
-    @Override
-    public String name() {
-        return "single events";
+final class Singles extends SweepPass {
+    Singles() {
+        super("single events");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new Sweep(current, order, e -> e.events().size(), Singles::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current, int place) {
+    List<Candidate> candidates(Execution current, int place) {
         List<Event> events = current.events();
         if (At.plain(events.get(place)) instanceof End) {
             // Removing the end has no effect: a schedule in simulated time is always written with an end.

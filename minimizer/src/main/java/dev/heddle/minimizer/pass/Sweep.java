@@ -7,6 +7,8 @@ import dev.heddle.minimizer.Proposals;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.ToIntFunction;
 
 /**
  * The candidates for each position of an execution, from the last to the first, since late events have fewer
@@ -14,31 +16,20 @@ import java.util.List;
  * position.
  */
 final class Sweep implements Proposals {
-    /** Returns the candidates for a position. */
-    @FunctionalInterface
-    interface Place {
-        List<Candidate> candidates(Execution current, int place);
-    }
-
-    /** Returns the number of positions. */
-    @FunctionalInterface
-    interface Places {
-        int of(Execution current);
-    }
-
-    private final Places places;
-    private final Place place;
+    private final ToIntFunction<Execution> positions;
+    private final BiFunction<Execution, Integer, List<Candidate>> candidatesAt;
     private final boolean forward;
     private final Deque<Candidate> waiting = new ArrayDeque<>();
     private Execution current;
     private int next;
     private int left;
 
-    Sweep(Execution current, Rng order, Places places, Place place) {
-        this.places = places;
-        this.place = place;
+    Sweep(Execution current, Rng order, ToIntFunction<Execution> positions,
+            BiFunction<Execution, Integer, List<Candidate>> candidatesAt) {
+        this.positions = positions;
+        this.candidatesAt = candidatesAt;
         this.current = current;
-        left = places.of(current);
+        left = positions.applyAsInt(current);
         forward = order != null && order.chance(0.5);
         next = order == null || left == 0 ? left - 1 : order.nextInt(left);
     }
@@ -46,12 +37,12 @@ final class Sweep implements Proposals {
     @Override
     public Candidate next() {
         while (waiting.isEmpty() && left > 0) {
-            int count = places.of(current);
+            int count = positions.applyAsInt(current);
             if (count == 0) {
                 return null;
             }
             next = Math.floorMod(next, count);
-            waiting.addAll(place.candidates(current, next));
+            waiting.addAll(candidatesAt.apply(current, next));
             next += forward ? 1 : -1;
             left--;
         }
@@ -66,6 +57,6 @@ final class Sweep implements Proposals {
             next--;
         }
         current = now;
-        left = Math.min(left, places.of(now));
+        left = Math.min(left, positions.applyAsInt(now));
     }
 }
