@@ -7,7 +7,6 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Run;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -148,7 +147,7 @@ public final class EventParser {
 
     /** Returns true if each word is a word of the item's name, a prefix of its kind, or a substring with '='. */
     private static boolean fits(PendingItem item, String pattern) {
-        List<String> names = new ArrayList<>(Arrays.asList(item.name().split(" ")));
+        List<String> names = List.of(item.name().split(" "));
         return Arrays.stream(pattern.split(" +")).allMatch(word ->
                 names.contains(word) || word.equals("->") || Kinds.of(item.event()).startsWith(word)
                         || word.contains("=") && item.name().contains(word));

@@ -28,6 +28,7 @@ import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.UnknownCommandException;
 import dev.heddle.harness.world.World;
+import dev.heddle.minimizer.engine.FreshExecutions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -158,7 +159,7 @@ public final class Session {
         List<T> seen = new ArrayList<>();
         int[] steps = {0};
         Passage upToHere = timed()
-                ? TimedPassage.following(timeline.script().stream().map(TimelineEntry::event).toList(), 0, position)
+                ? TimedPassage.following(timeline.remaining(0), 0, position)
                 : UntimedPassage.exactly(timeline.chosen(position));
         executed(upToHere, (action, world) -> {
             if (++steps[0] == position) {
@@ -216,11 +217,10 @@ public final class Session {
      */
     public int explore(StrategyFactory strategy, long seed, int steps) {
         checkGoesOn();
-        FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
-                target.faults(), target.preferences().weights());
+        FuzzSettings settings = FreshExecutions.BY_DEFAULT.settings().apply(target);
         Strategy chooser = strategy.create(settings, Rng.ofExecution(seed, 0));
         Passage passage = timed()
-                ? TimedPassage.exploring(timeline.script().stream().map(TimelineEntry::event).toList(),
+                ? TimedPassage.exploring(timeline.remaining(0),
                         new InSimulatedTime(chooser, Rng.ofExecution(seed, 1), target.preferences().reaction()),
                         position, steps)
                 : new UntimedPassage(timeline.chosen(position), chooser, steps, timeline.remaining(position));

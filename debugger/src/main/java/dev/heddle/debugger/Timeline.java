@@ -6,7 +6,6 @@ import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Escapes;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.Handover;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,11 +76,16 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
 
     /** Returns the events of the script that come after a step, possible or not. */
     List<Event> remaining(int after) {
-        int first = 0;
+        return script.stream().skip(nextEntry(after)).map(TimelineEntry::event).toList();
+    }
+
+    /** Returns the index of the script's first entry after a step. */
+    public int nextEntry(int after) {
+        int next = 0;
         for (int i = 0; i < script.size(); i++) {
-            first = script.get(i).done() && script.get(i).step() <= after ? i + 1 : first;
+            next = script.get(i).done() && script.get(i).step() <= after ? i + 1 : next;
         }
-        return script.subList(first, script.size()).stream().map(TimelineEntry::event).toList();
+        return next;
     }
 
     /** Returns the kinds of all messages, timers and tasks, in the order in which they appeared. */
@@ -114,15 +118,11 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
             }
         }
         List<Integer> causes = new ArrayList<>();
-        Integer step = origins.get(handover(what));
+        Integer step = origins.get(EventShape.handover(what));
         while (step != null) {
             causes.add(step);
-            step = origins.get(handover(step(step).event()));
+            step = origins.get(EventShape.handover(step(step).event()));
         }
         return causes;
-    }
-
-    private static Handover handover(Event event) {
-        return EventShape.handover(event);
     }
 }

@@ -62,11 +62,6 @@ final class ActCommands {
         }
     }
 
-    /** Delivers the pending item with a number. */
-    void handOver(String number) {
-        perform("deliver " + number);
-    }
-
     private List<Event> notBooted() {
         List<Event> boots = session.nodes().stream()
                 .filter(node -> session.timeline().state(node, session.position()).isEmpty())

@@ -4,13 +4,11 @@ import dev.heddle.debugger.DebuggerException;
 
 /** Parses the arguments of commands. */
 final class Arguments {
-    private static final int MAX_DIGITS = 9;
-
     private Arguments() {}
 
     /** Returns true for a non-negative integer. */
     static boolean number(String text) {
-        return !text.isEmpty() && text.length() <= MAX_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        return text.matches("[0-9]{1,9}");
     }
 
     /** Parses a positive integer; returns the default for an empty string. */

@@ -3,8 +3,8 @@ package dev.heddle.debugger.command;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.Session;
-import dev.heddle.debugger.StopParser;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Verb;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -68,7 +68,7 @@ public final class Interpreter {
         String arguments = space < 0 ? "" : line.substring(space).strip();
         DebuggerCommand command = named(word);
         if (Arguments.number(line)) {
-            acts.handOver(line);
+            acts.perform("deliver " + line);
         } else if (command != null && !isEvent(word, arguments)) {
             command.action().accept(arguments);
         } else if (EventParser.verbs().contains(word)) {
@@ -93,8 +93,7 @@ public final class Interpreter {
             return starting.get(0);
         }
         throw new DebuggerException(starting.isEmpty()
-                ? "unknown command '" + word + "'" + StopParser.hint(word, words()).replaceFirst(" \\(known:.*", "")
-                        + "; 'help' lists them"
+                ? "unknown command '" + word + "'" + Likeness.hint(word, words()) + "; 'help' lists them"
                 : "ambiguous command '" + word + "': " + String.join(" or ", starting));
     }
 

@@ -96,7 +96,7 @@ final class LookCommands {
             int step = words.length > 1 ? Arguments.step(words[1]) : session.position();
             if (step == 0) {
                 throw new DebuggerException("there is no step yet; write why step K or why N");
-            } else if (step < 0 || step > session.timeline().size()) {
+            } else if (step > session.timeline().size()) {
                 throw new DebuggerException("there is no step " + step + "; the last one is "
                         + session.timeline().size());
             }
@@ -122,10 +122,7 @@ final class LookCommands {
             throw new DebuggerException("write list or list all, not '" + arguments + "'");
         }
         List<TimelineEntry> script = session.timeline().script();
-        int next = 0;
-        for (int i = 0; i < script.size(); i++) {
-            next = script.get(i).done() && script.get(i).step() <= session.position() ? i + 1 : next;
-        }
+        int next = session.timeline().nextEntry(session.position());
         int from = arguments.isEmpty() ? Math.max(0, next - AROUND) : 0;
         int to = arguments.isEmpty() ? Math.min(script.size(), next + AROUND) : script.size();
         for (int i = from; i < to; i++) {

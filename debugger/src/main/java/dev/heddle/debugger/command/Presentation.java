@@ -3,7 +3,6 @@ package dev.heddle.debugger.command;
 import dev.heddle.debugger.Session;
 import dev.heddle.debugger.Timeline;
 import dev.heddle.debugger.TimelineEntry;
-import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.run.TraceWriter;
 import dev.heddle.harness.schedule.Event;
@@ -98,22 +97,14 @@ final class Presentation {
         boolean first = announced != session.edits();
         announced = session.edits();
         if (timeline.violation() != null) {
-            violation(timeline.violation(), first);
+            screen.show(Style.ALERT, timeline.violation().headline());
+            if (first) {
+                timeline.violation().nodes().forEach(node -> text("  " + line(node, session.position())));
+            }
         } else if (timeline.outcome() instanceof Outcome.Rejected rejected) {
             screen.show(Style.ALERT, "rejected: " + rejected.uncontrolled().what());
             note("  fix: " + rejected.uncontrolled().remedy());
         }
-    }
-
-    private void violation(Violation violation, boolean whole) {
-        violated(violation);
-        if (whole) {
-            violation.nodes().forEach(node -> text("  " + line(node, session.position())));
-        }
-    }
-
-    void violated(Violation violation) {
-        screen.show(Style.ALERT, violation.headline());
     }
 
     /** Shows the states of all nodes after a step, one line each. */
