@@ -1,5 +1,8 @@
 package dev.heddle.raft;
 
+import java.util.Arrays;
+import java.util.Objects;
+
 /**
  * An immutable sequence of consecutive log entries that shares the log's array. Creating one copies nothing, and any
  * thread may read it.
@@ -46,10 +49,7 @@ public final class Entries {
 
     /** Returns the entry at a 0-based position. */
     public Entry get(int position) {
-        if (position < 0 || position >= size()) {
-            throw new IndexOutOfBoundsException("position " + position + " of " + size() + " entries");
-        }
-        return slots[from + position];
+        return slots[from + Objects.checkIndex(position, size())];
     }
 
     /** Copies all but the first {@code skip} entries into {@code target}, starting at {@code at}. */
@@ -59,18 +59,7 @@ public final class Entries {
 
     @Override
     public boolean equals(Object other) {
-        if (this == other) {
-            return true;
-        }
-        if (!(other instanceof Entries that) || that.size() != size()) {
-            return false;
-        }
-        for (int i = 0; i < size(); i++) {
-            if (!get(i).equals(that.get(i))) {
-                return false;
-            }
-        }
-        return true;
+        return other instanceof Entries that && Arrays.equals(slots, from, to, that.slots, that.from, that.to);
     }
 
     @Override

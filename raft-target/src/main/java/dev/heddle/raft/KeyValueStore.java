@@ -1,8 +1,6 @@
 package dev.heddle.raft;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -62,10 +60,5 @@ public final class KeyValueStore implements StateMachine {
         for (int i = 0; i < items.size(); i += 2) {
             values.put(items.get(i), items.get(i + 1));
         }
-    }
-
-    /** Returns a live view of the keys and values. */
-    public Map<String, String> values() {
-        return Collections.unmodifiableMap(values);
     }
 }

@@ -14,10 +14,9 @@ final class Outbox implements Effects {
     enum Change { NONE, ARM, CANCEL }
 
     private final Change[] timers = new Change[RaftTimer.values().length];
-    private String[] peers = new String[8];
-    private RaftMessage[] messages = new RaftMessage[8];
+    private final List<String> peers = new ArrayList<>();
+    private final List<RaftMessage> messages = new ArrayList<>();
     private final List<Ticketed> answers = new ArrayList<>();
-    private int count;
     private boolean timersChanged;
 
     /** The answer to the request with this ticket. */
@@ -30,12 +29,8 @@ final class Outbox implements Effects {
 
     @Override
     public void send(String peer, RaftMessage message) {
-        if (count == messages.length) {
-            peers = Arrays.copyOf(peers, 2 * count);
-            messages = Arrays.copyOf(messages, 2 * count);
-        }
-        peers[count] = peer;
-        messages[count++] = message;
+        peers.add(peer);
+        messages.add(message);
     }
 
     @Override
@@ -62,15 +57,15 @@ final class Outbox implements Effects {
 
     /** Returns the number of messages, which are numbered from 0 in send order. */
     int size() {
-        return count;
+        return messages.size();
     }
 
     String peer(int number) {
-        return peers[number];
+        return peers.get(number);
     }
 
     RaftMessage message(int number) {
-        return messages[number];
+        return messages.get(number);
     }
 
     boolean timersChanged() {
@@ -83,13 +78,9 @@ final class Outbox implements Effects {
 
     /** Clears all effects, for the next step. */
     void clear() {
-        if (!answers.isEmpty()) {
-            answers.clear();
-        }
-        if (count > 0) {
-            Arrays.fill(messages, 0, count, null);
-            count = 0;
-        }
+        answers.clear();
+        peers.clear();
+        messages.clear();
         if (timersChanged) {
             Arrays.fill(timers, Change.NONE);
             timersChanged = false;

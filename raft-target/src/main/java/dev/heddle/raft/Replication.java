@@ -120,7 +120,7 @@ final class Replication {
         RaftState replied;
         if (reply.success()) {
             Progress progress = heard.progress().acknowledged(peer, reply.matchIndex());
-            replied = advanceIfLeading(goOnWith(heard.withProgress(progress, unanswered), peer, effects),
+            replied = advanceCommitIndex(goOnWith(heard.withProgress(progress, unanswered), peer, effects),
                     nowNanos, effects);
         } else {
             Progress progress = backedUp(heard, peer, reply.conflict());
@@ -156,7 +156,7 @@ final class Replication {
         Progress learned = snapshots.learned(heard, peer, reply);
         if (reply.installed()) {
             RaftState installed = heard.withProgress(learned, heard.unanswered() & ~ServerPositions.bit(peer));
-            return advanceIfLeading(goOnWith(installed, peer, effects), nowNanos, effects);
+            return advanceCommitIndex(goOnWith(installed, peer, effects), nowNanos, effects);
         }
         boolean further = learned.snapshotOffset(peer) > heard.progress().snapshotOffset(peer);
         RaftState knowing = heard.withProgress(learned);
@@ -229,10 +229,6 @@ final class Replication {
         return features.checkQuorum()
                 ? leader.withLeadership(leadership.withHeard(leadership.heard() | ServerPositions.bit(peer)))
                 : leader;
-    }
-
-    private RaftState advanceIfLeading(RaftState state, long nowNanos, Effects effects) {
-        return state.role() == Role.LEADER ? advanceCommitIndex(state, nowNanos, effects) : state;
     }
 
     /**

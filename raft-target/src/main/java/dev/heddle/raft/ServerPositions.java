@@ -1,5 +1,7 @@
 package dev.heddle.raft;
 
+import java.util.Arrays;
+
 /** The servers of a cluster, numbered by their position in the order that all servers share. */
 final class ServerPositions {
 
@@ -48,12 +50,7 @@ final class ServerPositions {
     }
 
     boolean knows(String server) {
-        for (String name : servers) {
-            if (name.equals(server)) {
-                return true;
-            }
-        }
-        return false;
+        return Arrays.asList(servers).contains(server);
     }
 
     static long bit(int server) {

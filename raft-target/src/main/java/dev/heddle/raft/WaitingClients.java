@@ -2,8 +2,10 @@ package dev.heddle.raft;
 
 import akka.actor.ActorRef;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 
 /** The clients that wait for a leader's reply, in the order of their requests. */
 final class WaitingClients {
@@ -13,11 +15,11 @@ final class WaitingClients {
     }
 
     /** A client that waits for a read or, if {@code read} is null, for a membership change to be appended. */
-    private record Asker(long ticket, ClientRead read, ActorRef client) {
+    private record Asker(ClientRead read, ActorRef client) {
     }
 
     private final List<Waiting> waiting = new ArrayList<>();
-    private final List<Asker> askers = new ArrayList<>();
+    private final Map<Long, Asker> askers = new HashMap<>();
     private final Rules rules;
     private long lastTicket;
 
@@ -32,7 +34,7 @@ final class WaitingClients {
 
     /** Adds a client that waits for a read, or for a membership change if {@code read} is null. Returns its ticket. */
     long ask(ClientRead read, ActorRef client) {
-        askers.add(new Asker(++lastTicket, read, client));
+        askers.put(++lastTicket, new Asker(read, client));
         return lastTicket;
     }
 
@@ -41,7 +43,7 @@ final class WaitingClients {
         for (Outbox.Ticketed ticketed : answers) {
             if (ticketed.answer() instanceof Answer.Appended appended) {
                 long term = state.log().termAt(appended.index());
-                waiting.add(new Waiting(appended.index(), term, true, taken(ticketed.ticket()).client));
+                waiting.add(new Waiting(appended.index(), term, true, askers.remove(ticketed.ticket()).client));
             }
         }
     }
@@ -100,22 +102,11 @@ final class WaitingClients {
         if (ticketed.answer() instanceof Answer.Appended) {
             return;
         }
-        Asker asker = taken(ticketed.ticket());
+        Asker asker = askers.remove(ticketed.ticket());
         asker.client.tell(
                 ticketed.answer() instanceof Answer.Refused refused ? new ClientReply.Refused(refused.reason())
                         : ticketed.answer() == Answer.Plain.READ_NOW
                         ? new ClientReply.Result(applied.query(asker.read.query()))
                         : new ClientReply.NotLeader(state.leaderToAsk()), self);
-    }
-
-    private Asker taken(long ticket) {
-        for (Iterator<Asker> left = askers.iterator(); left.hasNext(); ) {
-            Asker asker = left.next();
-            if (asker.ticket == ticket) {
-                left.remove();
-                return asker;
-            }
-        }
-        throw new IllegalStateException("no client waits under ticket " + ticket);
     }
 }
