@@ -8,7 +8,7 @@ public sealed interface Answer {
         /** The read may be served now, from the state machine applied up to the commit index (thesis §6.4). */
         READ_NOW,
         /** This server is not, or is no longer, the leader. Nothing was read or changed. */
-        NOT_LEADING
+        NOT_LEADER
     }
 
     /** The membership change was appended at this index of the log (§6). */

@@ -23,51 +23,51 @@ final class Elections {
 
     /** Handles an election timeout by starting an election or a pre-vote, if this server may do so (§5.2). */
     RaftState timeout(RaftState state, long nowNanos, Effects effects) {
-        if (!mayStand(state)) {
+        if (!mayCampaign(state)) {
             return state;
         }
         if (terms.isBoundByLease(state, nowNanos)) {
             effects.arm(RaftTimer.ELECTION);
             return state;
         }
-        return rules.asksForPreVotes(features.preVote()) ? askBeforeStanding(state, nowNanos, effects)
-                : stand(state, Purpose.ELECTION, nowNanos, effects);
+        return rules.asksForPreVotes(features.preVote()) ? startPreVote(state, nowNanos, effects)
+                : startElection(state, Purpose.ELECTION, nowNanos, effects);
     }
 
     /** Starts an election immediately, at the request of the current leader (thesis §3.10). */
-    RaftState timeoutNow(RaftState state, TimeoutNow call, long nowNanos, Effects effects) {
-        return call.term() == state.currentTerm() && state.role() != Role.LEADER && mayStand(state)
-                ? stand(state, Purpose.TRANSFER, nowNanos, effects)
+    RaftState timeoutNow(RaftState state, TimeoutNow request, long nowNanos, Effects effects) {
+        return request.term() == state.currentTerm() && state.role() != Role.LEADER && mayCampaign(state)
+                ? startElection(state, Purpose.TRANSFER, nowNanos, effects)
                 : state;
     }
 
-    private boolean mayStand(RaftState state) {
+    private boolean mayCampaign(RaftState state) {
         return cluster.voters(rules.candidateMembership(state)).has(cluster.selfPosition())
-                || rules.removedServerStands(state);
+                || rules.removedServerCampaigns(state);
     }
 
     /** Requests pre-votes without changing this server's term or vote (thesis §9.6). */
-    private RaftState askBeforeStanding(RaftState state, long nowNanos, Effects effects) {
-        armForCalls(state, effects);
+    private RaftState startPreVote(RaftState state, long nowNanos, Effects effects) {
+        armCandidateTimers(state, effects);
         Membership membership = rules.candidateMembership(state);
-        RaftState asking = state.preCandidate(ownVote(membership), cluster.peers(membership));
-        if (won(asking)) {
-            return stand(asking, Purpose.ELECTION, nowNanos, effects);
+        RaftState preCandidate = state.preCandidate(ownVote(membership), cluster.peers(membership));
+        if (won(preCandidate)) {
+            return startElection(preCandidate, Purpose.ELECTION, nowNanos, effects);
         }
-        requestVotes(asking, Purpose.PRE_VOTE, effects);
-        return asking;
+        requestVotes(preCandidate, Purpose.PRE_VOTE, effects);
+        return preCandidate;
     }
 
     /** Starts the next term, votes for itself and requests votes from the other members (§5.2). */
-    private RaftState stand(RaftState state, Purpose purpose, long nowNanos, Effects effects) {
-        armForCalls(state, effects);
+    private RaftState startElection(RaftState state, Purpose purpose, long nowNanos, Effects effects) {
+        armCandidateTimers(state, effects);
         Membership membership = rules.candidateMembership(state);
         RaftState candidate = state.candidate(cluster.self(), ownVote(membership), cluster.peers(membership));
         requestVotes(candidate, purpose, effects);
         return becomeLeaderIfElected(candidate, nowNanos, effects);
     }
 
-    private static void armForCalls(RaftState state, Effects effects) {
+    private static void armCandidateTimers(RaftState state, Effects effects) {
         if (state.role() == Role.FOLLOWER) {
             effects.arm(RaftTimer.RETRY);
         }
@@ -89,36 +89,36 @@ final class Elections {
     private void requestVotes(RaftState state, Purpose purpose, Effects effects) {
         Log log = state.log();
         long term = purpose == Purpose.PRE_VOTE ? state.currentTerm() + 1 : state.currentTerm();
-        RaftMessage call = new RequestVote(term, cluster.self(), log.lastIndex(), log.lastTerm(), purpose);
+        RaftMessage request = new RequestVote(term, cluster.self(), log.lastIndex(), log.lastTerm(), purpose);
         for (int peer = 0; peer < cluster.size(); peer++) {
             if (state.awaits(peer)) {
-                effects.send(cluster.name(peer), call);
+                effects.send(cluster.name(peer), request);
             }
         }
     }
 
     /** Handles RequestVote (Figure 2). {@code before} is the state before the server adopted the request's term. */
-    RaftState requestVote(RaftState before, RaftState state, RequestVote call, long nowNanos, Effects effects) {
-        if (call.purpose() == Purpose.PRE_VOTE) {
-            preVote(state, call, nowNanos, effects);
+    RaftState requestVote(RaftState before, RaftState state, RequestVote request, long nowNanos, Effects effects) {
+        if (request.purpose() == Purpose.PRE_VOTE) {
+            preVote(state, request, nowNanos, effects);
             return state;
         }
         boolean steppedDown = before.role() != Role.FOLLOWER && before.currentTerm() < state.currentTerm();
-        boolean granted = !terms.disregards(state, call, nowNanos)
-                && rules.grantsVote(state, call, steppedDown);
-        effects.send(call.candidate(), new VoteReply(state.currentTerm(), cluster.self(), granted));
+        boolean granted = !terms.ignores(state, request, nowNanos)
+                && rules.grantsVote(state, request, steppedDown);
+        effects.send(request.candidate(), new VoteReply(state.currentTerm(), cluster.self(), granted));
         if (!granted) {
             return state;
         }
         RaftState voter = state.role() == Role.PRE_CANDIDATE ? terms.stepDown(state, effects) : state;
         effects.arm(RaftTimer.ELECTION);
-        return voter.withVotedFor(call.candidate());
+        return voter.withVotedFor(request.candidate());
     }
 
     /** Answers a pre-vote request (thesis §9.6). The server's own vote in this term does not matter. */
-    private void preVote(RaftState state, RequestVote call, long nowNanos, Effects effects) {
-        boolean granted = rules.grantsPreVote(state, call, terms.hearsLeader(state, nowNanos));
-        effects.send(call.candidate(), new VoteReply(granted ? call.term() : state.currentTerm(), cluster.self(),
+    private void preVote(RaftState state, RequestVote request, long nowNanos, Effects effects) {
+        boolean granted = rules.grantsPreVote(state, request, terms.hearsLeader(state, nowNanos));
+        effects.send(request.candidate(), new VoteReply(granted ? request.term() : state.currentTerm(), cluster.self(),
                 granted, Purpose.PRE_VOTE));
     }
 
@@ -138,8 +138,8 @@ final class Elections {
         if (state.role() != Role.PRE_CANDIDATE || reply.term() != expectedTerm) {
             return state;
         }
-        RaftState asking = counted(state, reply);
-        return won(asking) ? stand(asking, Purpose.ELECTION, nowNanos, effects) : asking;
+        RaftState preCandidate = counted(state, reply);
+        return won(preCandidate) ? startElection(preCandidate, Purpose.ELECTION, nowNanos, effects) : preCandidate;
     }
 
     private RaftState counted(RaftState state, VoteReply reply) {

@@ -8,7 +8,7 @@ package dev.heddle.raft;
 record IncomingSnapshot(long leaderTerm, long lastIndex, String data) {
 
     /** Returns true if the request carries a chunk of this snapshot. */
-    boolean isOf(InstallSnapshot call) {
-        return call.term() == leaderTerm && call.lastIndex() == lastIndex;
+    boolean isOf(InstallSnapshot request) {
+        return request.term() == leaderTerm && request.lastIndex() == lastIndex;
     }
 }

@@ -36,7 +36,7 @@ final class MembershipChanges {
 
     private RaftState round(RaftState leader, CatchUp catchUp, Effects effects) {
         armUnlessRunning(effects);
-        return replication.callAll(with(leader, catchUp), catchUp.learners(), effects);
+        return replication.replicateToAll(withCatchUp(leader, catchUp), catchUp.learners(), effects);
     }
 
     /** Starts the election timer, unless it is already running for the quorum check. */
@@ -61,14 +61,14 @@ final class MembershipChanges {
         }
         CatchUp heard = catchUp.heardFrom(cluster.position(reply.from()));
         if (!heard.reached(leader.progress())) {
-            return with(leader, heard);
+            return withCatchUp(leader, heard);
         }
         if (!heard.slow()) {
-            return append(over(leader, effects), heard, nowNanos, effects);
+            return append(endCatchUp(leader, effects), heard, nowNanos, effects);
         }
         return heard.round() < MAX_ROUNDS
                 ? round(leader, heard.nextRound(leader.log().lastIndex()), effects)
-                : giveUp(leader, names(heard.learners()) + " did not catch up in " + MAX_ROUNDS + " rounds", effects);
+                : abort(leader, names(heard.learners()) + " did not catch up in " + MAX_ROUNDS + " rounds", effects);
     }
 
     /** Marks the current catch-up round as slow, or abandons the change if a new server has stopped replying. */
@@ -78,30 +78,30 @@ final class MembershipChanges {
             return leader;
         }
         if (catchUp.slow() && catchUp.silent() != 0) {
-            return giveUp(leader, names(catchUp.silent()) + " does not answer", effects);
+            return abort(leader, names(catchUp.silent()) + " does not answer", effects);
         }
         armUnlessRunning(effects);
-        return with(leader, catchUp.slower());
+        return withCatchUp(leader, catchUp.slower());
     }
 
     /** Abandons the catch-up phase, if there is one, and tells the client why. */
-    RaftState giveUp(RaftState leader, String reason, Effects effects) {
+    RaftState abort(RaftState leader, String reason, Effects effects) {
         CatchUp catchUp = leader.leadership().catchUp();
         if (catchUp == null) {
             return leader;
         }
         effects.answer(catchUp.ticket(), new Answer.Refused(reason));
-        return over(leader, effects);
+        return endCatchUp(leader, effects);
     }
 
-    private RaftState over(RaftState leader, Effects effects) {
+    private RaftState endCatchUp(RaftState leader, Effects effects) {
         if (!checkQuorum) {
             effects.cancel(RaftTimer.ELECTION);
         }
-        return with(leader, null);
+        return withCatchUp(leader, null);
     }
 
-    private static RaftState with(RaftState leader, CatchUp catchUp) {
+    private static RaftState withCatchUp(RaftState leader, CatchUp catchUp) {
         return leader.withLeadership(leader.leadership().withCatchUp(catchUp));
     }
 

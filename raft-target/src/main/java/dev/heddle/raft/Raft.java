@@ -6,20 +6,20 @@ import java.util.List;
  * The Raft algorithm of one server, as a function from a state and an input to the next state and its effects. It has
  * no state of its own and reads no clock: {@code nowNanos} is the server's monotonic time, with an arbitrary origin.
  *
- * <p>This class dispatches inputs to {@link Elections}, {@link Replication} (leaders), {@link Following} (followers),
+ * <p>This class dispatches inputs to {@link Elections}, {@link Replication} (leaders), {@link FollowerReplication} (followers),
  * {@link Snapshots}, {@link Reads}, {@link MembershipChanges} and {@link Terms}.
  */
 public final class Raft {
 
     /** The maximum number of entries in one AppendEntries. */
-    static final int MAX_ENTRIES_PER_CALL = 16;
+    static final int MAX_BATCH_SIZE = 16;
 
     private final ServerPositions cluster;
     private final Rules rules;
     private final Votes noVotes;
     private final Terms terms;
     private final Snapshots snapshots;
-    private final Following following;
+    private final FollowerReplication follower;
     private final Replication replication;
     private final Elections elections;
     private final MembershipChanges changes;
@@ -30,7 +30,7 @@ public final class Raft {
         this.noVotes = rules.noVotes();
         this.terms = new Terms(setup);
         this.snapshots = new Snapshots(setup, cluster, terms);
-        this.following = new Following(setup, terms);
+        this.follower = new FollowerReplication(setup, terms);
         this.replication = new Replication(setup, cluster, terms, snapshots);
         this.elections = new Elections(setup, cluster, terms, replication);
         this.changes = new MembershipChanges(setup, cluster, replication);
@@ -46,28 +46,28 @@ public final class Raft {
     /** Handles a message from another server. */
     public RaftState receive(RaftState before, RaftMessage message, long nowNanos, Effects effects) {
         RaftState state = terms.observe(before, terms.termOf(before, message, nowNanos), effects);
-        if (message instanceof AppendEntries call) {
-            return following.appendEntries(state, call, nowNanos, effects);
+        if (message instanceof AppendEntries request) {
+            return follower.appendEntries(state, request, nowNanos, effects);
         }
         if (message instanceof AppendEntriesReply reply) {
             return changes.answered(
                     replication.appendEntriesReply(state, reply, nowNanos, effects), reply, nowNanos, effects);
         }
-        if (message instanceof RequestVote call) {
-            return elections.requestVote(before, state, call, nowNanos, effects);
+        if (message instanceof RequestVote request) {
+            return elections.requestVote(before, state, request, nowNanos, effects);
         }
         if (message instanceof VoteReply reply) {
             return elections.voteReply(state, reply, nowNanos, effects);
         }
-        if (message instanceof InstallSnapshot call) {
-            return snapshots.install(state, call, nowNanos, effects);
+        if (message instanceof InstallSnapshot request) {
+            return snapshots.install(state, request, nowNanos, effects);
         }
         if (message instanceof InstallSnapshotReply reply) {
             return changes.answered(
                     replication.installSnapshotReply(state, reply, nowNanos, effects), reply, nowNanos, effects);
         }
-        return message instanceof TimeoutNow call
-                ? elections.timeoutNow(state, call, nowNanos, effects)
+        return message instanceof TimeoutNow request
+                ? elections.timeoutNow(state, request, nowNanos, effects)
                 : ((PrivateMessage) message).handle(state, effects);
     }
 
@@ -96,22 +96,22 @@ public final class Raft {
      * transferring its leadership.
      */
     public RaftState command(RaftState state, ClientCommand command, long nowNanos, Effects effects) {
-        return takesCommands(state) ? replication.append(state, command, nowNanos, effects) : state;
+        return acceptsCommands(state) ? replication.append(state, command, nowNanos, effects) : state;
     }
 
     /** Opens a session (thesis §6.3). Returns {@code state} unchanged if this server does not accept commands. */
     public RaftState openSession(RaftState state, long nowNanos, Effects effects) {
-        return takesCommands(state) ? replication.append(state, new OpenSession(), nowNanos, effects) : state;
+        return acceptsCommands(state) ? replication.append(state, new OpenSession(), nowNanos, effects) : state;
     }
 
-    private static boolean takesCommands(RaftState state) {
+    private static boolean acceptsCommands(RaftState state) {
         return state.role() == Role.LEADER && state.leadership().transferTo() == null;
     }
 
     /** Handles a client's read (thesis §6.4), which is answered through {@link Effects#answer} now or later. */
     public RaftState read(RaftState state, long ticket, long nowNanos, Effects effects) {
         if (state.role() != Role.LEADER) {
-            effects.answer(ticket, Answer.Plain.NOT_LEADING);
+            effects.answer(ticket, Answer.Plain.NOT_LEADER);
             return state;
         }
         return replication.read(state, ticket, nowNanos, effects);
@@ -140,8 +140,8 @@ public final class Raft {
     public RaftState changeMembership(
             RaftState state, ChangeMembership change, long ticket, long nowNanos, Effects effects) {
         String refusal = state.role() == Role.LEADER ? refusal(state, change) : null;
-        if (refusal != null || !takesCommands(state)) {
-            effects.answer(ticket, refusal != null ? new Answer.Refused(refusal) : Answer.Plain.NOT_LEADING);
+        if (refusal != null || !acceptsCommands(state)) {
+            effects.answer(ticket, refusal != null ? new Answer.Refused(refusal) : Answer.Plain.NOT_LEADER);
             return state;
         }
         return changes.begin(state, change, ticket, nowNanos, effects);
@@ -161,7 +161,7 @@ public final class Raft {
     public RaftState transferLeadership(RaftState state, TransferLeadership transfer, Effects effects) {
         return state.role() == Role.LEADER && refusal(state, transfer) == null
                 ? replication.transfer(
-                        changes.giveUp(state, "the leadership is handed over to " + transfer.to(), effects),
+                        changes.abort(state, "the leadership is handed over to " + transfer.to(), effects),
                         transfer.to(), effects)
                 : state;
     }

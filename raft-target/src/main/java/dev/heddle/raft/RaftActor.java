@@ -104,9 +104,9 @@ public final class RaftActor extends AbstractActorWithTimers {
         } else if (input instanceof OpenSession) {
             finishAppending(before, raft.openSession(before, nowNanos(), outbox));
         } else if (input instanceof ClientRead read) {
-            finish(before, raft.read(before, clients.ask(read, getSender()), nowNanos(), outbox));
+            finish(before, raft.read(before, clients.register(read, getSender()), nowNanos(), outbox));
         } else if (input instanceof ChangeMembership change) {
-            finish(before, raft.changeMembership(before, change, clients.ask(null, getSender()), nowNanos(), outbox));
+            finish(before, raft.changeMembership(before, change, clients.register(null, getSender()), nowNanos(), outbox));
         } else if (input instanceof TransferLeadership transfer) {
             handleTransfer(before, transfer);
         } else {
@@ -121,7 +121,7 @@ public final class RaftActor extends AbstractActorWithTimers {
     /** Ends a step that may have appended an entry for a client. */
     private void finishAppending(RaftState before, RaftState after) {
         if (after == before) {
-            answer(new ClientReply.NotLeader(before.leaderToAsk()));
+            answer(new ClientReply.NotLeader(before.leaderHint()));
             return;
         }
         clients.add(before, getSender());
@@ -147,7 +147,7 @@ public final class RaftActor extends AbstractActorWithTimers {
             return;
         }
         releaseEffects();
-        clients.takeDownAppended(outbox.answers(), after);
+        clients.trackAppendedChanges(outbox.answers(), after);
         if (after.lastApplied() > before.lastApplied()) {
             apply(before.lastApplied(), after);
         }

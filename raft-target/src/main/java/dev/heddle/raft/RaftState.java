@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param votes the votes that a candidate has received, including its own; none for other roles
  * @param unanswered the servers that have not replied to an RPC (§5.1), as a bit mask of positions
  * @param progress nextIndex and matchIndex of each server; outdated unless this server is the leader
- * @param beyond the state beyond Figure 2
+ * @param extensions the state beyond Figure 2
  */
 public record RaftState(
         long currentTerm,
@@ -29,7 +29,7 @@ public record RaftState(
         Votes votes,
         long unanswered,
         Progress progress,
-        ExtensionState beyond) {
+        ExtensionState extensions) {
 
     /**
      * Returns the state of a server that starts with the contents of its storage (§5.1: "when servers start up, they
@@ -48,11 +48,11 @@ public record RaftState(
 
     /** Returns the state of a leader beyond Figure 2. */
     Leadership leadership() {
-        return beyond.leadership();
+        return extensions.leadership();
     }
 
     /** Returns the server that clients should ask: the target of a leadership transfer, or else the known leader. */
-    String leaderToAsk() {
+    String leaderHint() {
         String next = leadership().transferTo();
         return next == null ? leader : next;
     }
@@ -60,7 +60,7 @@ public record RaftState(
     /** Returns a follower in a newer term, without a vote or a known leader. */
     RaftState inTerm(long term, Votes none) {
         return new RaftState(term, null, log, commitIndex, lastApplied, Role.FOLLOWER, null, none, 0, progress,
-                beyond.withLeadership(Leadership.NONE));
+                extensions.withLeadership(Leadership.NONE));
     }
 
     /** Returns a follower of this leader in the current term. */
@@ -69,40 +69,40 @@ public record RaftState(
             return this;
         }
         return new RaftState(currentTerm, votedFor, log, commitIndex, lastApplied,
-                Role.FOLLOWER, leader, none, 0, progress, beyond.withLeadership(Leadership.NONE));
+                Role.FOLLOWER, leader, none, 0, progress, extensions.withLeadership(Leadership.NONE));
     }
 
     /** Returns a server that asks for pre-votes (thesis §9.6). */
     RaftState preCandidate(Votes ownVote, long unanswered) {
         return new RaftState(currentTerm, votedFor, log, commitIndex, lastApplied,
-                Role.PRE_CANDIDATE, null, ownVote, unanswered, progress, beyond);
+                Role.PRE_CANDIDATE, null, ownVote, unanswered, progress, extensions);
     }
 
     /** Returns a candidate of the next term that has voted for itself. */
     RaftState candidate(String self, Votes ownVote, long unanswered) {
         return new RaftState(currentTerm + 1, self, log, commitIndex, lastApplied,
-                Role.CANDIDATE, null, ownVote, unanswered, progress, beyond);
+                Role.CANDIDATE, null, ownVote, unanswered, progress, extensions);
     }
 
     /** Returns the leader of the current term, before its progress is initialized. */
     RaftState leading(String self, Votes none) {
         return new RaftState(currentTerm, votedFor, log, commitIndex, lastApplied,
-                Role.LEADER, self, none, 0, progress, beyond);
+                Role.LEADER, self, none, 0, progress, extensions);
     }
 
     RaftState withVotedFor(String candidate) {
         return Objects.equals(candidate, votedFor) ? this : new RaftState(currentTerm, candidate, log, commitIndex,
-                lastApplied, role, leader, votes, unanswered, progress, beyond);
+                lastApplied, role, leader, votes, unanswered, progress, extensions);
     }
 
     RaftState withVotes(Votes votes, long unanswered) {
         return votes == this.votes && unanswered == this.unanswered ? this : new RaftState(currentTerm, votedFor,
-                log, commitIndex, lastApplied, role, leader, votes, unanswered, progress, beyond);
+                log, commitIndex, lastApplied, role, leader, votes, unanswered, progress, extensions);
     }
 
     public RaftState withLog(Log log) {
         return log == this.log ? this : new RaftState(currentTerm, votedFor, log, commitIndex,
-                lastApplied, role, leader, votes, unanswered, progress, beyond);
+                lastApplied, role, leader, votes, unanswered, progress, extensions);
     }
 
     /**
@@ -111,7 +111,7 @@ public record RaftState(
      */
     RaftState withCommitIndex(long index) {
         return index <= commitIndex ? this : new RaftState(currentTerm, votedFor, log, index,
-                Math.max(index, lastApplied), role, leader, votes, unanswered, progress, beyond);
+                Math.max(index, lastApplied), role, leader, votes, unanswered, progress, extensions);
     }
 
     RaftState withUnanswered(long unanswered) {
@@ -124,16 +124,16 @@ public record RaftState(
 
     RaftState withProgress(Progress progress, long unanswered) {
         return progress == this.progress && unanswered == this.unanswered ? this : new RaftState(currentTerm,
-                votedFor, log, commitIndex, lastApplied, role, leader, votes, unanswered, progress, beyond);
+                votedFor, log, commitIndex, lastApplied, role, leader, votes, unanswered, progress, extensions);
     }
 
-    RaftState withBeyond(ExtensionState beyond) {
-        return beyond == this.beyond ? this : new RaftState(currentTerm, votedFor, log, commitIndex,
-                lastApplied, role, leader, votes, unanswered, progress, beyond);
+    RaftState withExtensions(ExtensionState extensions) {
+        return extensions == this.extensions ? this : new RaftState(currentTerm, votedFor, log, commitIndex,
+                lastApplied, role, leader, votes, unanswered, progress, extensions);
     }
 
     RaftState withLeadership(Leadership leadership) {
-        return withBeyond(beyond.withLeadership(leadership));
+        return withExtensions(extensions.withLeadership(leadership));
     }
 
     /** Returns a hash code that is stable across JVMs, which records with enum components do not guarantee. */
@@ -148,7 +148,7 @@ public record RaftState(
         hash = 31 * hash + Objects.hashCode(leader);
         hash = 31 * hash + votes.hashCode();
         hash = 31 * hash + Long.hashCode(unanswered);
-        return 31 * hash + progress.hashCode() + beyond.hashCode();
+        return 31 * hash + progress.hashCode() + extensions.hashCode();
     }
 
     /** Returns the state in one line, without the fields that the server's role does not use. */
@@ -159,6 +159,6 @@ public record RaftState(
                 + " leader=" + (leader == null ? "none" : leader)
                 + " log=" + log + " commitIndex=" + commitIndex + " lastApplied=" + lastApplied
                 + (role == Role.CANDIDATE || role == Role.PRE_CANDIDATE ? " votes=" + votes : "")
-                + (role == Role.LEADER ? " progress=" + progress : "") + beyond + "}";
+                + (role == Role.LEADER ? " progress=" + progress : "") + extensions + "}";
     }
 }

@@ -104,7 +104,7 @@ final class Reads {
         }
         long round = voters(leader).reached(
                 rounds.allAnswered(cluster.selfPosition()), Rules.correct());
-        return rounds.remembers(round) && nowNanos - rounds.begunNanos(round) < leaseNanos;
+        return rounds.remembers(round) && nowNanos - rounds.startNanos(round) < leaseNanos;
     }
 
     private Voters voters(RaftState leader) {

@@ -38,12 +38,12 @@ final class Replication {
     /** Sends empty AppendEntries to all peers, which prevents them from starting an election (§5.2). */
     RaftState heartbeat(RaftState leader, long nowNanos, Effects effects) {
         RaftState begun = features.lease().on() ? reads.nextRound(leader, nowNanos) : leader;
-        return call(begun, peers(begun), 0, effects);
+        return send(begun, peers(begun), 0, effects);
     }
 
     /** Retries RPCs that have not been answered in time (§5.1). */
     RaftState retry(RaftState leader, Effects effects) {
-        return call(leader, leader.unanswered() & peers(leader), Raft.MAX_ENTRIES_PER_CALL, effects);
+        return send(leader, leader.unanswered() & peers(leader), Raft.MAX_BATCH_SIZE, effects);
     }
 
     /** Appends a command to the log and replicates it (§5.3). */
@@ -54,12 +54,12 @@ final class Replication {
 
     /** Handles a read, which must reflect all commands committed before it arrived (thesis §6.4). */
     RaftState read(RaftState leader, long ticket, long nowNanos, Effects effects) {
-        RaftState with = reads.add(leader, ticket, nowNanos, effects);
-        if (with.leadership().rounds().current() > leader.leadership().rounds().current()) {
-            return reads.answerConfirmed(call(with, peers(with), 0, effects), effects);
+        RaftState updated = reads.add(leader, ticket, nowNanos, effects);
+        if (updated.leadership().rounds().current() > leader.leadership().rounds().current()) {
+            return reads.answerConfirmed(send(updated, peers(updated), 0, effects), effects);
         }
-        boolean needsEntry = with != leader && with.log().lastTerm() != with.currentTerm();
-        return needsEntry ? append(with, NoOp.INSTANCE, nowNanos, effects) : with;
+        boolean needsEntry = updated != leader && updated.log().lastTerm() != updated.currentTerm();
+        return needsEntry ? append(updated, NoOp.INSTANCE, nowNanos, effects) : updated;
     }
 
     /** Sends entries to the peers whose nextIndex is within the leader's log (Figure 2, leaders; §5.3). */
@@ -71,27 +71,27 @@ final class Replication {
                 lagging |= ServerPositions.bit(peer);
             }
         }
-        return call(leader, lagging, Raft.MAX_ENTRIES_PER_CALL, effects);
+        return send(leader, lagging, Raft.MAX_BATCH_SIZE, effects);
     }
 
     /** Sends AppendEntries or a snapshot chunk to these peers. Peers with the same nextIndex share one message. */
-    private RaftState call(RaftState leader, long peers, int maxEntries, Effects effects) {
-        AppendEntries call = null;
+    private RaftState send(RaftState leader, long peers, int maxEntries, Effects effects) {
+        AppendEntries request = null;
         for (long left = peers; left != 0; left &= left - 1) {
             int peer = Long.numberOfTrailingZeros(left);
             long nextIndex = leader.progress().nextIndex(peer);
             if (nextIndex <= leader.log().baseIndex()) {
                 if (maxEntries > 0) {
-                    AppendEntries instead = rules.callInsteadOfSnapshot(leader, maxEntries);
-                    effects.send(cluster.name(peer), instead == null ? snapshots.nextPart(leader, peer) : instead);
+                    AppendEntries instead = rules.appendInsteadOfSnapshot(leader, maxEntries);
+                    effects.send(cluster.name(peer), instead == null ? snapshots.nextChunk(leader, peer) : instead);
                     continue;
                 }
                 nextIndex = leader.log().baseIndex() + 1;
             }
-            if (call == null || call.prevLogIndex() != nextIndex - 1) {
-                call = appendEntriesFrom(leader, nextIndex, maxEntries, peer);
+            if (request == null || request.prevLogIndex() != nextIndex - 1) {
+                request = appendEntriesFrom(leader, nextIndex, maxEntries, peer);
             }
-            effects.send(cluster.name(peer), call);
+            effects.send(cluster.name(peer), request);
         }
         return leader.withUnanswered(leader.unanswered() | peers);
     }
@@ -120,11 +120,11 @@ final class Replication {
         RaftState replied;
         if (reply.success()) {
             Progress progress = heard.progress().acknowledged(peer, reply.matchIndex());
-            replied = advanceCommitIndex(goOnWith(heard.withProgress(progress, unanswered), peer, effects),
+            replied = advanceCommitIndex(continueReplication(heard.withProgress(progress, unanswered), peer, effects),
                     nowNanos, effects);
         } else {
             Progress progress = backedUp(heard, peer, reply.conflict());
-            replied = callMember(heard.withProgress(progress, unanswered), peer, effects);
+            replied = replicateTo(heard.withProgress(progress, unanswered), peer, effects);
         }
         return replied.leadership().reads().isEmpty() ? replied : reads.answerConfirmed(replied, effects);
     }
@@ -153,35 +153,35 @@ final class Replication {
         }
         int peer = cluster.position(reply.follower());
         RaftState heard = heardFrom(state, peer);
-        Progress learned = snapshots.learned(heard, peer, reply);
+        Progress progress = snapshots.progressAfter(heard, peer, reply);
         if (reply.installed()) {
-            RaftState installed = heard.withProgress(learned, heard.unanswered() & ~ServerPositions.bit(peer));
-            return advanceCommitIndex(goOnWith(installed, peer, effects), nowNanos, effects);
+            RaftState installed = heard.withProgress(progress, heard.unanswered() & ~ServerPositions.bit(peer));
+            return advanceCommitIndex(continueReplication(installed, peer, effects), nowNanos, effects);
         }
-        boolean further = learned.snapshotOffset(peer) > heard.progress().snapshotOffset(peer);
-        RaftState knowing = heard.withProgress(learned);
-        return further ? callMember(knowing, peer, effects) : knowing;
+        boolean further = progress.snapshotOffset(peer) > heard.progress().snapshotOffset(peer);
+        RaftState updated = heard.withProgress(progress);
+        return further ? replicateTo(updated, peer, effects) : updated;
     }
 
     /**
      * Sends a peer its missing entries. If the peer is up to date and is the target of a leadership transfer, sends
      * {@link TimeoutNow} instead (thesis §3.10).
      */
-    private RaftState goOnWith(RaftState leader, int peer, Effects effects) {
+    private RaftState continueReplication(RaftState leader, int peer, Effects effects) {
         if (leader.log().lastIndex() >= leader.progress().nextIndex(peer)) {
-            return callMember(leader, peer, effects);
+            return replicateTo(leader, peer, effects);
         }
-        boolean toLead = cluster.name(peer).equals(leader.leadership().transferTo());
-        return toLead ? tellToStand(leader, peer, effects) : leader;
+        boolean isTransferTarget = cluster.name(peer).equals(leader.leadership().transferTo());
+        return isTransferTarget ? sendTimeoutNow(leader, peer, effects) : leader;
     }
 
-    private RaftState callMember(RaftState leader, int peer, Effects effects) {
-        return call(leader, ServerPositions.bit(peer) & peers(leader), Raft.MAX_ENTRIES_PER_CALL, effects);
+    private RaftState replicateTo(RaftState leader, int peer, Effects effects) {
+        return send(leader, ServerPositions.bit(peer) & peers(leader), Raft.MAX_BATCH_SIZE, effects);
     }
 
     /** Sends AppendEntries or a snapshot chunk to the given servers immediately, even if they are up to date. */
-    RaftState callAll(RaftState leader, long servers, Effects effects) {
-        return call(leader, servers, Raft.MAX_ENTRIES_PER_CALL, effects);
+    RaftState replicateToAll(RaftState leader, long servers, Effects effects) {
+        return send(leader, servers, Raft.MAX_BATCH_SIZE, effects);
     }
 
     /**
@@ -193,11 +193,11 @@ final class Replication {
         int peer = cluster.position(to);
         RaftState transferring = leader.withLeadership(leader.leadership().transferringTo(to));
         return transferring.progress().matchIndex(peer) == transferring.log().lastIndex()
-                ? tellToStand(transferring, peer, effects)
-                : callMember(transferring, peer, effects);
+                ? sendTimeoutNow(transferring, peer, effects)
+                : replicateTo(transferring, peer, effects);
     }
 
-    private RaftState tellToStand(RaftState leader, int peer, Effects effects) {
+    private RaftState sendTimeoutNow(RaftState leader, int peer, Effects effects) {
         if (leader.progress().matchIndex(peer) < leader.log().lastIndex()) {
             return leader;
         }
@@ -264,7 +264,7 @@ final class Replication {
             return leader;
         }
         RaftState reading = reads.startWaiting(leader, nowNanos);
-        return reading == leader ? leader : reads.answerConfirmed(call(reading, peers(reading), 0, effects), effects);
+        return reading == leader ? leader : reads.answerConfirmed(send(reading, peers(reading), 0, effects), effects);
     }
 
     private Voters voters(RaftState leader) {

@@ -14,12 +14,12 @@ final class Rounds {
 
     private final long current;
     private final long[] answered;
-    private final long[] begunNanos;
+    private final long[] startNanos;
 
-    private Rounds(long current, long[] answered, long[] begunNanos) {
+    private Rounds(long current, long[] answered, long[] startNanos) {
         this.current = current;
         this.answered = answered;
-        this.begunNanos = begunNanos;
+        this.startNanos = startNanos;
     }
 
     static Rounds of(int servers) {
@@ -33,7 +33,7 @@ final class Rounds {
 
     /** Begins the next round. */
     Rounds next(long nowNanos) {
-        long[] begun = begunNanos.clone();
+        long[] begun = startNanos.clone();
         begun[(int) ((current + 1) % REMEMBERED)] = nowNanos;
         return new Rounds(current + 1, answered, begun);
     }
@@ -45,7 +45,7 @@ final class Rounds {
         }
         long[] changed = answered.clone();
         changed[server] = round;
-        return new Rounds(current, changed, begunNanos);
+        return new Rounds(current, changed, startNanos);
     }
 
     /** Returns the latest round that a server answered, or 0 for none. */
@@ -65,14 +65,14 @@ final class Rounds {
         return round > 0 && round > current - REMEMBERED;
     }
 
-    long begunNanos(long round) {
-        return begunNanos[(int) (round % REMEMBERED)];
+    long startNanos(long round) {
+        return startNanos[(int) (round % REMEMBERED)];
     }
 
     @Override
     public boolean equals(Object other) {
         return other instanceof Rounds that && current == that.current
-                && Arrays.equals(answered, that.answered) && Arrays.equals(begunNanos, that.begunNanos);
+                && Arrays.equals(answered, that.answered) && Arrays.equals(startNanos, that.startNanos);
     }
 
     @Override

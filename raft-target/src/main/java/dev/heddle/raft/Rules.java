@@ -57,30 +57,30 @@ public class Rules {
      *
      * @param steppedDown true if this request made the server step down as leader or candidate
      */
-    public boolean grantsVote(RaftState state, RequestVote call, boolean steppedDown) {
+    public boolean grantsVote(RaftState state, RequestVote request, boolean steppedDown) {
         if (steppedDown && has(Bug.STEP_DOWN_GRANTS)) {
             return true;
         }
-        return call.term() == state.currentTerm()
-                && (state.votedFor() == null || state.votedFor().equals(call.candidate()))
-                && isUpToDate(call, state.log());
+        return request.term() == state.currentTerm()
+                && (state.votedFor() == null || state.votedFor().equals(request.candidate()))
+                && isUpToDate(request, state.log());
     }
 
     /** Returns true if a server grants a pre-vote, which does not commit it to a real vote (thesis §9.6). */
-    public boolean grantsPreVote(RaftState state, RequestVote call, boolean hearsLeader) {
+    public boolean grantsPreVote(RaftState state, RequestVote request, boolean hearsLeader) {
         if (state.role() != Role.FOLLOWER && has(Bug.PREVOTE_DEADLOCK)) {
             return false;
         }
-        return !hearsLeader && call.term() > state.currentTerm() && isUpToDate(call, state.log());
+        return !hearsLeader && request.term() > state.currentTerm() && isUpToDate(request, state.log());
     }
 
     /**
      * Returns true if the candidate's log is at least as up to date: a later last term, or an equal one and no fewer
      * entries (§5.4.1).
      */
-    private static boolean isUpToDate(RequestVote call, Log log) {
-        return call.lastLogTerm() > log.lastTerm()
-                || call.lastLogTerm() == log.lastTerm() && call.lastLogIndex() >= log.lastIndex();
+    private static boolean isUpToDate(RequestVote request, Log log) {
+        return request.lastLogTerm() > log.lastTerm()
+                || request.lastLogTerm() == log.lastTerm() && request.lastLogIndex() >= log.lastIndex();
     }
 
     /** Returns the state of a server that has become a follower in a newer term (§5.1). */
@@ -96,7 +96,7 @@ public class Rules {
     }
 
     /** Returns true if a server ignores a vote request, given whether it hears from a leader (§6; thesis §4.2.3). */
-    public boolean disregardsVoteRequest(boolean hearsLeader) {
+    public boolean ignoresVoteRequest(boolean hearsLeader) {
         return hearsLeader && !has(Bug.NO_PREVOTE_LIVELOCK);
     }
 
@@ -191,7 +191,7 @@ public class Rules {
      * Returns null, so that a follower whose next entry has been compacted receives the snapshot (§7). With
      * {@link Bug#APPEND_AFTER_READ_ERROR}, returns a request with at most {@code limit} entries to send instead.
      */
-    public AppendEntries callInsteadOfSnapshot(RaftState leader, int limit) {
+    public AppendEntries appendInsteadOfSnapshot(RaftState leader, int limit) {
         if (!has(Bug.APPEND_AFTER_READ_ERROR)) {
             return null;
         }
@@ -223,7 +223,7 @@ public class Rules {
     // ---- snapshots and restarts (§7, Figure 13) ----
 
     /** Returns true if a follower installs a snapshot. A snapshot that ends at or before commitIndex is ignored. */
-    public boolean takesSnapshot(Log log, long snapshotLastIndex, long commitIndex) {
+    public boolean acceptsSnapshot(Log log, long snapshotLastIndex, long commitIndex) {
         return has(Bug.SNAPSHOT_OLDER_THAN_LOG)
                 ? snapshotLastIndex >= log.baseIndex()
                 : snapshotLastIndex > commitIndex;
@@ -294,7 +294,7 @@ public class Rules {
      * Returns true if a server outside its latest membership may start an election. The cluster may need it until its
      * removal is committed (thesis §4.2.2).
      */
-    public boolean removedServerStands(RaftState server) {
+    public boolean removedServerCampaigns(RaftState server) {
         return server.log().membershipIndex() > server.commitIndex() && !has(Bug.REMOVE_LEADER_WEDGES);
     }
 

@@ -28,7 +28,7 @@ final class Snapshots {
     }
 
     /** Returns the next chunk of the leader's snapshot for a follower. */
-    InstallSnapshot nextPart(RaftState leader, int peer) {
+    InstallSnapshot nextChunk(RaftState leader, int peer) {
         Snapshot snapshot = leader.log().snapshot();
         String data = snapshot.data();
         int offset = Math.min(leader.progress().snapshotOffset(peer), data.length());
@@ -38,47 +38,47 @@ final class Snapshots {
     }
 
     /** Collects the chunks of the leader's snapshot, and installs it when the last chunk arrives (Figure 13). */
-    RaftState install(RaftState before, InstallSnapshot call, long nowNanos, Effects effects) {
-        if (call.term() < before.currentTerm()) {
+    RaftState install(RaftState before, InstallSnapshot request, long nowNanos, Effects effects) {
+        if (request.term() < before.currentTerm()) {
             if (rules.answersStaleLeader()) {
-                reply(before, call, false, 0, effects);
+                reply(before, request, false, 0, effects);
             }
             return before;
         }
-        RaftState state = terms.recogniseLeader(before, call.leader(), nowNanos, effects);
-        if (!rules.takesSnapshot(state.log(), call.lastIndex(), state.commitIndex())) {
-            reply(state, call, true, 0, effects);
+        RaftState state = terms.recogniseLeader(before, request.leader(), nowNanos, effects);
+        if (!rules.acceptsSnapshot(state.log(), request.lastIndex(), state.commitIndex())) {
+            reply(state, request, true, 0, effects);
             return state;
         }
-        IncomingSnapshot incoming = state.beyond().incoming();
-        boolean sameSnapshot = incoming != null && incoming.isOf(call);
+        IncomingSnapshot incoming = state.extensions().incoming();
+        boolean sameSnapshot = incoming != null && incoming.isOf(request);
         String held = sameSnapshot ? incoming.data() : "";
-        boolean older = incoming != null && incoming.leaderTerm() == call.term()
-                && incoming.lastIndex() > call.lastIndex();
-        if (older || call.offset() != held.length()) {
-            reply(state, call, false, held.length(), effects);
+        boolean older = incoming != null && incoming.leaderTerm() == request.term()
+                && incoming.lastIndex() > request.lastIndex();
+        if (older || request.offset() != held.length()) {
+            reply(state, request, false, held.length(), effects);
             return state;
         }
-        String data = held.concat(call.data());
-        if (!call.done()) {
-            reply(state, call, false, data.length(), effects);
-            return state.withBeyond(state.beyond().withIncoming(
-                    new IncomingSnapshot(call.term(), call.lastIndex(), data)));
+        String data = held.concat(request.data());
+        if (!request.done()) {
+            reply(state, request, false, data.length(), effects);
+            return state.withExtensions(state.extensions().withIncoming(
+                    new IncomingSnapshot(request.term(), request.lastIndex(), data)));
         }
-        reply(state, call, true, 0, effects);
-        Snapshot snapshot = new Snapshot(call.lastIndex(), call.lastTerm(), call.membership(), data);
-        return state.withBeyond(state.beyond().withIncoming(null))
+        reply(state, request, true, 0, effects);
+        Snapshot snapshot = new Snapshot(request.lastIndex(), request.lastTerm(), request.membership(), data);
+        return state.withExtensions(state.extensions().withIncoming(null))
                 .withLog(rules.installSnapshot(state.log(), snapshot))
                 .withCommitIndex(snapshot.lastIndex());
     }
 
-    private void reply(RaftState state, InstallSnapshot call, boolean installed, int nextOffset, Effects effects) {
-        effects.send(call.leader(), new InstallSnapshotReply(
-                state.currentTerm(), cluster.self(), call.lastIndex(), installed, nextOffset));
+    private void reply(RaftState state, InstallSnapshot request, boolean installed, int nextOffset, Effects effects) {
+        effects.send(request.leader(), new InstallSnapshotReply(
+                state.currentTerm(), cluster.self(), request.lastIndex(), installed, nextOffset));
     }
 
     /** Returns the leader's progress after a follower's reply. Ignores offsets that refer to an earlier snapshot. */
-    Progress learned(RaftState leader, int peer, InstallSnapshotReply reply) {
+    Progress progressAfter(RaftState leader, int peer, InstallSnapshotReply reply) {
         Progress progress = leader.progress();
         if (reply.installed()) {
             return progress.acknowledged(peer, reply.lastIndex()).snapshotFrom(peer, 0);

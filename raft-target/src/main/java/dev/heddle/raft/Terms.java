@@ -22,7 +22,7 @@ final class Terms {
         if (term <= state.currentTerm()) {
             return state;
         }
-        stopCalling(state, effects);
+        leaveRole(state, effects);
         return rules.enterTerm(state, state.inTerm(term, noVotes));
     }
 
@@ -31,9 +31,9 @@ final class Terms {
      * requests and grants, whose term has not begun yet (thesis §9.6).
      */
     long termOf(RaftState state, RaftMessage message, long nowNanos) {
-        if (message instanceof RequestVote call) {
-            return call.purpose() == RequestVote.Purpose.PRE_VOTE || disregards(state, call, nowNanos)
-                    ? 0 : call.term();
+        if (message instanceof RequestVote request) {
+            return request.purpose() == RequestVote.Purpose.PRE_VOTE || ignores(state, request, nowNanos)
+                    ? 0 : request.term();
         }
         return message instanceof VoteReply reply && reply.purpose() == RequestVote.Purpose.PRE_VOTE && reply.granted()
                 ? 0 : message.term();
@@ -44,16 +44,16 @@ final class Terms {
      * servers from disrupting the cluster (§6). Requests after a leadership transfer are never ignored (thesis §3.10).
      * A leader ignores vote requests only if CheckQuorum is enabled.
      */
-    boolean disregards(RaftState state, RequestVote call, long nowNanos) {
+    boolean ignores(RaftState state, RequestVote request, long nowNanos) {
         return (features.checkQuorum() || features.lease().on())
-                && call.purpose() != RequestVote.Purpose.TRANSFER
-                && rules.disregardsVoteRequest(
+                && request.purpose() != RequestVote.Purpose.TRANSFER
+                && rules.ignoresVoteRequest(
                         state.role() == Role.LEADER ? features.checkQuorum() : hearsLeader(state, nowNanos));
     }
 
     /** Returns true if this server is the leader or has heard from a leader within the shortest election timeout. */
     boolean hearsLeader(RaftState state, long nowNanos) {
-        return state.role() == Role.LEADER || state.beyond().heardWithin(electionMinNanos, nowNanos);
+        return state.role() == Role.LEADER || state.extensions().heardWithin(electionMinNanos, nowNanos);
     }
 
     /**
@@ -61,7 +61,7 @@ final class Terms {
      * timeout has expired (thesis §6.4.1).
      */
     boolean isBoundByLease(RaftState state, long nowNanos) {
-        return features.lease().on() && state.beyond().heardWithin(electionMinNanos, nowNanos);
+        return features.lease().on() && state.extensions().heardWithin(electionMinNanos, nowNanos);
     }
 
     /**
@@ -69,7 +69,7 @@ final class Terms {
      * may have answered one before the restart.
      */
     RaftState started(RaftState state, long nowNanos) {
-        return features.lease().on() ? state.withBeyond(state.beyond().heardAt(nowNanos)) : state;
+        return features.lease().on() ? state.withExtensions(state.extensions().heardAt(nowNanos)) : state;
     }
 
     /** Accepts {@code leader} as the leader of the current term. A candidate becomes a follower (§5.2). */
@@ -78,15 +78,15 @@ final class Terms {
             throw new IllegalStateException(
                     "term " + state.currentTerm() + " has two leaders: " + self + " and " + leader);
         }
-        stopCalling(state, effects);
+        leaveRole(state, effects);
         effects.arm(RaftTimer.ELECTION);
         RaftState follower = state.following(leader, rules.voteAfterHearingLeader(state.votedFor()), noVotes);
-        return features.needClock() ? follower.withBeyond(follower.beyond().heardAt(nowNanos)) : follower;
+        return features.needClock() ? follower.withExtensions(follower.extensions().heardAt(nowNanos)) : follower;
     }
 
     /** Becomes a follower without a known leader in the current term. */
     RaftState stepDown(RaftState state, Effects effects) {
-        stopCalling(state, effects);
+        leaveRole(state, effects);
         return state.following(null, state.votedFor(), noVotes);
     }
 
@@ -94,7 +94,7 @@ final class Terms {
      * Stops the retry and heartbeat timers. A leader also restarts its election timer and rejects its pending reads and
      * any membership change that is still in the catch-up phase.
      */
-    private static void stopCalling(RaftState state, Effects effects) {
+    private static void leaveRole(RaftState state, Effects effects) {
         if (state.role() == Role.FOLLOWER) {
             return;
         }
@@ -103,11 +103,11 @@ final class Terms {
             effects.cancel(RaftTimer.HEARTBEAT);
             effects.arm(RaftTimer.ELECTION);
             for (Leadership.Read read : state.leadership().reads()) {
-                effects.answer(read.ticket(), Answer.Plain.NOT_LEADING);
+                effects.answer(read.ticket(), Answer.Plain.NOT_LEADER);
             }
             CatchUp catchUp = state.leadership().catchUp();
             if (catchUp != null) {
-                effects.answer(catchUp.ticket(), Answer.Plain.NOT_LEADING);
+                effects.answer(catchUp.ticket(), Answer.Plain.NOT_LEADER);
             }
         }
     }

@@ -15,11 +15,11 @@ final class WaitingClients {
     }
 
     /** A client that waits for a read or, if {@code read} is null, for a membership change to be appended. */
-    private record Asker(ClientRead read, ActorRef client) {
+    private record Request(ClientRead read, ActorRef client) {
     }
 
     private final List<Waiting> waiting = new ArrayList<>();
-    private final Map<Long, Asker> askers = new HashMap<>();
+    private final Map<Long, Request> requests = new HashMap<>();
     private final Rules rules;
     private long lastTicket;
 
@@ -33,17 +33,17 @@ final class WaitingClients {
     }
 
     /** Adds a client that waits for a read, or for a membership change if {@code read} is null. Returns its ticket. */
-    long ask(ClientRead read, ActorRef client) {
-        askers.put(++lastTicket, new Asker(read, client));
+    long register(ClientRead read, ActorRef client) {
+        requests.put(++lastTicket, new Request(read, client));
         return lastTicket;
     }
 
     /** Makes clients whose membership change has been appended wait for the entry to be applied. */
-    void takeDownAppended(List<Outbox.Ticketed> answers, RaftState state) {
+    void trackAppendedChanges(List<Outbox.Ticketed> answers, RaftState state) {
         for (Outbox.Ticketed ticketed : answers) {
             if (ticketed.answer() instanceof Answer.Appended appended) {
                 long term = state.log().termAt(appended.index());
-                waiting.add(new Waiting(appended.index(), term, true, askers.remove(ticketed.ticket()).client));
+                waiting.add(new Waiting(appended.index(), term, true, requests.remove(ticketed.ticket()).client));
             }
         }
     }
@@ -102,11 +102,11 @@ final class WaitingClients {
         if (ticketed.answer() instanceof Answer.Appended) {
             return;
         }
-        Asker asker = askers.remove(ticketed.ticket());
-        asker.client.tell(
+        Request request = requests.remove(ticketed.ticket());
+        request.client.tell(
                 ticketed.answer() instanceof Answer.Refused refused ? new ClientReply.Refused(refused.reason())
                         : ticketed.answer() == Answer.Plain.READ_NOW
-                        ? new ClientReply.Result(applied.query(asker.read.query()))
-                        : new ClientReply.NotLeader(state.leaderToAsk()), self);
+                        ? new ClientReply.Result(applied.query(request.read.query()))
+                        : new ClientReply.NotLeader(state.leaderHint()), self);
     }
 }

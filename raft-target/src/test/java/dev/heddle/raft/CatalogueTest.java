@@ -174,8 +174,8 @@ class CatalogueTest {
         Snapshot older = new Snapshot(1, 1, FIRST, "a");
         assertEquals(1, installed(with("snapshot-older-than-log"), log, older).lastIndex());
         assertEquals(2, installed(RIGHT, log, older).lastIndex());
-        assertTrue(with("snapshot-older-than-log").takesSnapshot(log, 1, 2));
-        assertFalse(RIGHT.takesSnapshot(log, 1, 2));
+        assertTrue(with("snapshot-older-than-log").acceptsSnapshot(log, 1, 2));
+        assertFalse(RIGHT.acceptsSnapshot(log, 1, 2));
     }
 
     @Test

@@ -182,7 +182,7 @@ final class Script {
         public void answer(long ticket, Answer answer) {
             if (answer == Answer.Plain.READ_NOW) {
                 confirmed.add(ticket);
-            } else if (answer == Answer.Plain.NOT_LEADING) {
+            } else if (answer == Answer.Plain.NOT_LEADER) {
                 output.append(name).append(" does not lead: request ").append(ticket).append('\n');
             } else if (answer instanceof Answer.Refused refused) {
                 output.append("refused: ").append(refused.reason()).append('\n');

@@ -137,7 +137,7 @@ class Section5_3LogReplicationTest {
             server.command("append w" + i);
         }
         server.receive(new AppendEntriesReply(1, "n2", true, 0));
-        assertEquals(Raft.MAX_ENTRIES_PER_CALL, server.sent.get(0).split("append").length - 1);
+        assertEquals(Raft.MAX_BATCH_SIZE, server.sent.get(0).split("append").length - 1);
         server.receive(new AppendEntriesReply(1, "n2", true, 16));
         assertEquals(4, server.sent.get(0).split("append").length - 1);
     }

@@ -26,10 +26,10 @@ class ThesisSection3_10LeadershipTransferTest {
         Server server = Server.leading(0).transferTo("n3");
         RaftState before = server.state;
         assertSame(before, server.command("append a").state);
-        assertEquals("n3", server.state.leaderToAsk());
+        assertEquals("n3", server.state.leaderHint());
         server.expire(RaftTimer.ELECTION).command("append a");
         assertEquals(1, server.state.log().lastIndex());
-        assertEquals("n1", server.state.leaderToAsk());
+        assertEquals("n1", server.state.leaderHint());
     }
 
     @Test

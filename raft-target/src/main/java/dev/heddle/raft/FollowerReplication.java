@@ -3,14 +3,14 @@ package dev.heddle.raft;
 import dev.heddle.raft.AppendEntriesReply.Conflict;
 
 /** Replication on a follower (Figure 2, AppendEntries; §5.3). */
-final class Following {
+final class FollowerReplication {
 
     private final String self;
     private final boolean fastBackup;
     private final Rules rules;
     private final Terms terms;
 
-    Following(RaftSetup setup, Terms terms) {
+    FollowerReplication(RaftSetup setup, Terms terms) {
         this.self = setup.self();
         this.fastBackup = setup.features().fastBackup();
         this.rules = setup.rules();
@@ -20,21 +20,21 @@ final class Following {
     /**
      * Handles AppendEntries (Figure 2): checks the previous entry, merges the new ones and advances the commit index.
      */
-    RaftState appendEntries(RaftState before, AppendEntries call, long nowNanos, Effects effects) {
-        if (call.term() < before.currentTerm()) {
+    RaftState appendEntries(RaftState before, AppendEntries request, long nowNanos, Effects effects) {
+        if (request.term() < before.currentTerm()) {
             return rules.answersStaleLeader()
-                    ? refuse(before, call.leader(), Conflict.NONE, 0, effects) : before;
+                    ? refuse(before, request.leader(), Conflict.NONE, 0, effects) : before;
         }
-        RaftState state = terms.recogniseLeader(before, call.leader(), nowNanos, effects);
-        if (!rules.hasPreviousEntry(state.log(), call.prevLogIndex(), call.prevLogTerm())) {
-            Conflict conflict = fastBackup ? conflict(state.log(), call.prevLogIndex()) : Conflict.NONE;
-            return refuse(state, call.leader(), conflict, call.round(), effects);
+        RaftState state = terms.recogniseLeader(before, request.leader(), nowNanos, effects);
+        if (!rules.hasPreviousEntry(state.log(), request.prevLogIndex(), request.prevLogTerm())) {
+            Conflict conflict = fastBackup ? conflict(state.log(), request.prevLogIndex()) : Conflict.NONE;
+            return refuse(state, request.leader(), conflict, request.round(), effects);
         }
-        Log log = rules.merge(state.log(), call.prevLogIndex(), call.entries(), state.commitIndex());
-        long lastNewIndex = call.lastNewIndex();
-        effects.send(call.leader(), new AppendEntriesReply(
-                state.currentTerm(), self, true, lastNewIndex, Conflict.NONE, call.round()));
-        long commitIndex = rules.followerCommitIndex(call.leaderCommit(), lastNewIndex);
+        Log log = rules.merge(state.log(), request.prevLogIndex(), request.entries(), state.commitIndex());
+        long lastNewIndex = request.lastNewIndex();
+        effects.send(request.leader(), new AppendEntriesReply(
+                state.currentTerm(), self, true, lastNewIndex, Conflict.NONE, request.round()));
+        long commitIndex = rules.followerCommitIndex(request.leaderCommit(), lastNewIndex);
         return state.withLog(log).withCommitIndex(Math.min(commitIndex, log.lastIndex()));
     }
 
