@@ -45,9 +45,9 @@ public final class EventParser {
         int space = expanded.indexOf(' ');
         String verb = space < 0 ? expanded : expanded.substring(0, space);
         String rest = expanded.substring(verb.length()).strip();
-        Event event = special(verb, rest);
+        Event event = parseAbbreviated(verb, rest);
         if (event == null) {
-            event = whole(verb, rest);
+            event = parseFull(verb, rest);
         }
         event.nodes().forEach(session::checkNode);
         return event;
@@ -68,11 +68,11 @@ public final class EventParser {
         if (NUMBER.matcher(pattern).matches()) {
             return item(pattern);
         }
-        List<PendingItem> fitting = pending().stream()
-                .filter(item -> kinds.contains(item.event().getClass()) && fits(item, pattern))
+        List<PendingItem> matching = pending().stream()
+                .filter(item -> kinds.contains(item.event().getClass()) && matches(item, pattern))
                 .toList();
-        List<PendingItem> ready = fitting.stream().filter(PendingItem::ready).toList();
-        List<PendingItem> chosen = ready.isEmpty() ? fitting : ready;
+        List<PendingItem> ready = matching.stream().filter(PendingItem::ready).toList();
+        List<PendingItem> chosen = ready.isEmpty() ? matching : ready;
         if (chosen.size() == 1) {
             return chosen.get(0);
         }
@@ -88,26 +88,26 @@ public final class EventParser {
     }
 
     /** Returns the event of an abbreviated line, or null for any other line. */
-    private Event special(String verb, String rest) {
+    private Event parseAbbreviated(String verb, String rest) {
         if (verb.equals("command") && !rest.contains(" -> ") && rest.contains(" ")) {
             int space = rest.indexOf(' ');
             return new Command(CLIENT, rest.substring(0, space), rest.substring(space + 1));
         }
         List<Class<? extends Event>> kinds = kinds(verb);
-        if (kinds.isEmpty() || rest.isEmpty() || wholeLine(verb, rest)) {
+        if (kinds.isEmpty() || rest.isEmpty() || isFullLine(verb, rest)) {
             return null;
         }
         PendingItem item = item(rest, kinds);
         if (verb.equals("drop") || verb.equals("duplicate")) {
-            return whole(verb, item.name());
+            return parseFull(verb, item.name());
         }
         if (!item.ready()) {
-            throw new DebuggerException("'" + item.event().line() + "' is not possible now: " + item.waits());
+            throw new DebuggerException("'" + item.event().line() + "' is not possible now: " + item.blockedReason());
         }
         return item.event();
     }
 
-    private static boolean wholeLine(String verb, String rest) {
+    private static boolean isFullLine(String verb, String rest) {
         try {
             Faults.VOCABULARY.parse(verb + " " + rest);
             return true;
@@ -136,7 +136,7 @@ public final class EventParser {
         return during.matches() ? during.group(1) + item(during.group(2)).event().line() + during.group(3) : line;
     }
 
-    private static Event whole(String verb, String rest) {
+    private static Event parseFull(String verb, String rest) {
         String line = verb + (rest.isEmpty() ? "" : " " + rest);
         try {
             return Faults.VOCABULARY.parse(line);
@@ -146,7 +146,7 @@ public final class EventParser {
     }
 
     /** Returns true if each word is a word of the item's name, a prefix of its kind, or a substring with '='. */
-    private static boolean fits(PendingItem item, String pattern) {
+    private static boolean matches(PendingItem item, String pattern) {
         List<String> names = List.of(item.name().split(" "));
         return Arrays.stream(pattern.split(" +")).allMatch(word ->
                 names.contains(word) || word.equals("->") || Kinds.of(item.event()).startsWith(word)

@@ -9,12 +9,12 @@ import dev.heddle.harness.world.Handover;
  * @param group the heading in the list: {@code n1 -> n2}, {@code timers} or {@code tasks}
  * @param event the event that delivers it
  * @param note a remark, or empty
- * @param waits the reason why it cannot be delivered now, or empty
+ * @param blockedReason the reason why it cannot be delivered now, or empty
  */
-public record PendingItem(int number, String group, Handover event, String note, String waits) {
+public record PendingItem(int number, String group, Handover event, String note, String blockedReason) {
     /** Returns true if the item can be delivered now. */
     public boolean ready() {
-        return waits.isEmpty();
+        return blockedReason.isEmpty();
     }
 
     /** Returns the line of its event without the first word. */

@@ -43,11 +43,11 @@ final class PendingList {
         int first = items.size() + 1;
         for (int i = 0; i < channel.size(); i++) {
             Message message = channel.get(i);
-            String waits = obstacle(channel);
-            if (waits.isEmpty() && i >= channel.choices()) {
-                waits = "behind " + first;
+            String blockedReason = obstacle(channel);
+            if (blockedReason.isEmpty() && i >= channel.choices()) {
+                blockedReason = "behind " + first;
             }
-            add(channel.from() + " -> " + channel.to(), (Handover) message.toEvent(), due(message), waits);
+            add(channel.from() + " -> " + channel.to(), (Handover) message.toEvent(), due(message), blockedReason);
         }
     }
 
@@ -94,7 +94,7 @@ final class PendingList {
                 : "";
     }
 
-    private void add(String group, Handover event, String note, String waits) {
-        items.add(new PendingItem(items.size() + 1, group, event, note, waits));
+    private void add(String group, Handover event, String note, String blockedReason) {
+        items.add(new PendingItem(items.size() + 1, group, event, note, blockedReason));
     }
 }

@@ -61,7 +61,7 @@ public final class Session {
         this.coordinator = coordinator;
         this.target = target;
         this.header = header;
-        timeline = execute(passage(List.of(), events));
+        timeline = execute(replayOf(List.of(), events));
     }
 
     /** Returns the whole execution. */
@@ -108,8 +108,8 @@ public final class Session {
      *
      * @return the stop, or null if no step matches; then the position stays
      */
-    public Stop goOn(List<Stop> stops, int mostSteps) {
-        int last = (int) Math.min(timeline.size(), (long) position + mostSteps);
+    public Stop goForward(List<Stop> stops, int maxSteps) {
+        int last = (int) Math.min(timeline.size(), (long) position + maxSteps);
         for (int step = position + 1; step <= last; step++) {
             for (Stop stop : stops) {
                 if (stop.matches(timeline, step)) {
@@ -140,13 +140,13 @@ public final class Session {
     }
 
     /** Returns a strategy that replays {@code exact} strictly, then {@code rest} leniently. */
-    private Passage passage(List<Event> exact, List<Event> rest) {
+    private DebugStrategy replayOf(List<Event> exact, List<Event> rest) {
         if (!timed()) {
-            return new UntimedPassage(exact, null, 0, rest);
+            return new UntimedDebugStrategy(exact, null, 0, rest);
         }
         List<Event> all = new ArrayList<>(exact);
         all.addAll(rest);
-        return TimedPassage.following(all, exact.size(), Integer.MAX_VALUE);
+        return TimedDebugStrategy.following(all, exact.size(), Integer.MAX_VALUE);
     }
 
     /** Returns the pending items at the position. */
@@ -158,12 +158,12 @@ public final class Session {
     public <T> T look(Function<World, T> observer) {
         List<T> seen = new ArrayList<>();
         int[] steps = {0};
-        Passage upToHere = timed()
-                ? TimedPassage.following(timeline.remaining(0), 0, position)
-                : UntimedPassage.exactly(timeline.chosen(position));
+        DebugStrategy upToHere = timed()
+                ? TimedDebugStrategy.following(timeline.remaining(0), 0, position)
+                : UntimedDebugStrategy.exactly(timeline.chosen(position));
         executed(upToHere, (action, world) -> {
             if (++steps[0] == position) {
-                checkBirths(world);
+                checkSameOutput(world);
                 seen.add(observer.apply(world));
             }
         });
@@ -177,18 +177,18 @@ public final class Session {
 
     /** Inserts events at the position; later events are followed if they are still possible. */
     public void perform(List<Event> events) {
-        checkGoesOn();
+        checkEditable();
         List<Event> exact = new ArrayList<>(timeline.chosen(position));
         int before = exact.size();
         exact.addAll(timed() ? events.stream().map(this::timed).toList() : events);
         List<Event> rest = timeline.remaining(position).stream()
                 .filter(event -> !exact.get(exact.size() - 1).last() || !event.last())
                 .toList();
-        Passage passage = passage(exact, rest);
-        Timeline changed = execute(passage);
-        if (passage.lost() >= before) {
-            throw new DebuggerException("'" + events.get(passage.lost() - before).line()
-                    + "' is not possible here" + (passage.hindrance() == null ? "" : ": " + passage.hindrance())
+        DebugStrategy replay = replayOf(exact, rest);
+        Timeline changed = execute(replay);
+        if (replay.divergedAt() >= before) {
+            throw new DebuggerException("'" + events.get(replay.divergedAt() - before).line()
+                    + "' is not possible here" + (replay.hindrance() == null ? "" : ": " + replay.hindrance())
                     + "; 'pending' lists the possible deliveries");
         }
         replace(changed, timed() ? Math.max(0, changed.stepChosen(exact.size()) - position) : events.size());
@@ -216,19 +216,19 @@ public final class Session {
      * @return the number of steps that the strategy chose
      */
     public int explore(StrategyFactory strategy, long seed, int steps) {
-        checkGoesOn();
+        checkEditable();
         FuzzSettings settings = FreshExecutions.BY_DEFAULT.settings().apply(target);
         Strategy chooser = strategy.create(settings, Rng.ofExecution(seed, 0));
-        Passage passage = timed()
-                ? TimedPassage.exploring(timeline.remaining(0),
+        DebugStrategy replay = timed()
+                ? TimedDebugStrategy.exploring(timeline.remaining(0),
                         new InSimulatedTime(chooser, Rng.ofExecution(seed, 1), target.preferences().reaction()),
                         position, steps)
-                : new UntimedPassage(timeline.chosen(position), chooser, steps, timeline.remaining(position));
-        replace(execute(passage), 0);
-        return passage.freelyChosen();
+                : new UntimedDebugStrategy(timeline.chosen(position), chooser, steps, timeline.remaining(position));
+        replace(execute(replay), 0);
+        return replay.fuzzedSteps();
     }
 
-    private void checkGoesOn() {
+    private void checkEditable() {
         for (Event event : timeline.chosen(position)) {
             if (event.last()) {
                 throw new DebuggerException("after '" + event.line() + "' all steps are automatic; go back before it"
@@ -262,15 +262,15 @@ public final class Session {
     }
 
     private void follow(List<Event> rest) {
-        replace(execute(passage(timeline.chosen(position), rest)), 0);
+        replace(execute(replayOf(timeline.chosen(position), rest)), 0);
     }
 
     /** Repeats the execution; the steps before the position must be the same. */
-    private Timeline execute(Passage passage) {
+    private Timeline execute(DebugStrategy replay) {
         ExecutionRecorder recorder = new ExecutionRecorder();
-        Outcome outcome = executed(passage, recorder);
+        Outcome outcome = executed(replay, recorder);
         List<StepRecord> steps = recorder.record().steps();
-        Timeline made = new Timeline(steps, passage.script(steps), outcome);
+        Timeline made = new Timeline(steps, replay.script(steps), outcome);
         for (int step = 1; step <= position; step++) {
             if (step > made.size() || !made.step(step).sameAs(timeline.step(step))) {
                 throw notRepeatable(step);
@@ -280,12 +280,12 @@ public final class Session {
     }
 
     /** Checks that the same messages, timers and tasks were created again. */
-    private void checkBirths(World world) {
-        List<Pending> born = world.history().born();
-        int birth = 0;
+    private void checkSameOutput(World world) {
+        List<Pending> created = world.history().born();
+        int index = 0;
         for (int step = 1; step <= position; step++) {
             for (Event event : timeline.step(step).output().sent()) {
-                if (birth == born.size() || !born.get(birth++).toEvent().equals(event)) {
+                if (index == created.size() || !created.get(index++).toEvent().equals(event)) {
                     throw notRepeatable(step);
                 }
             }
@@ -334,7 +334,7 @@ public final class Session {
     private void replace(Timeline changed, int done) {
         if (changed.size() < position + done) {
             throw new DebuggerException("nothing can follow step " + changed.size() + ", which ended the execution ("
-                    + ending(changed) + "); " + wayOn(changed));
+                    + ending(changed) + "); " + continuationHint(changed));
         }
         timeline = changed;
         position += done;
@@ -356,10 +356,10 @@ public final class Session {
         if (timed() && (events.isEmpty() || !events.get(events.size() - 1).last())) {
             events.add(timed(new End()));
         }
-        Passage passage = passage(events, List.of());
-        Outcome outcome = executed(passage, StepListener.NONE);
-        if (passage.lost() >= 0) {
-            throw notRepeatable(passage.lost() + 1);
+        DebugStrategy replay = replayOf(events, List.of());
+        Outcome outcome = executed(replay, StepListener.NONE);
+        if (replay.divergedAt() >= 0) {
+            throw notRepeatable(replay.divergedAt() + 1);
         }
         Violation violation = outcome instanceof Outcome.Violated violated ? violated.violation() : null;
         return new Schedule(header.withViolation(violation == null ? "" : violation.shape()), events);
@@ -376,7 +376,7 @@ public final class Session {
     }
 
     /** Returns a hint on how to continue from the end of an execution. */
-    public static String wayOn(Timeline timeline) {
+    public static String continuationHint(Timeline timeline) {
         boolean over = timeline.outcome() instanceof Outcome.Violated || timeline.outcome() instanceof Outcome.Rejected;
         return over
                 ? "'back' returns to the step before, and 'pending' lists other events"

@@ -116,7 +116,7 @@ class SessionTest {
         Session broken = new Talk(Counters.upTo(2), Talk.CHAIN).session();
         assertEquals(7, broken.timeline().size());
         assertEquals("below", broken.timeline().violation().invariant());
-        assertEquals(TimelineEntry.BEYOND, broken.timeline().script().get(7).step());
+        assertEquals(TimelineEntry.NOT_REACHED, broken.timeline().script().get(7).step());
         broken.goTo(7);
         DebuggerException refused =
                 assertThrows(DebuggerException.class, () -> broken.perform(events("fire n1 tick #2")));

@@ -62,7 +62,7 @@ final class Budget {
     }
 
     /** Returns true if any work was cut short because of the time limit. */
-    boolean timeMissed() {
+    boolean timeLimitReached() {
         return timeUp || timeLow;
     }
 

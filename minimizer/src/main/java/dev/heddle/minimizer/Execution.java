@@ -11,15 +11,15 @@ import java.util.List;
  *
  * @param schedule the events that were executed; a strict replay repeats the execution
  * @param steps the causal relations of each event
- * @param aftermath the events after faults stopped (the fair end), if a safety violation occurred in that phase;
+ * @param fairEndEvents the events after faults stopped (the fair end), if a safety violation occurred in that phase;
  *     otherwise empty
  */
 public record Execution(
-        List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> aftermath) {
+        List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> fairEndEvents) {
     public Execution {
         nodes = List.copyOf(nodes);
         steps = List.copyOf(steps);
-        aftermath = List.copyOf(aftermath);
+        fairEndEvents = List.copyOf(fairEndEvents);
         if (steps.size() != schedule.events().size()) {
             throw new IllegalArgumentException(Quantity.of(steps.size(), "step") + " for "
                     + Quantity.of(schedule.events().size(), "event"));

@@ -84,7 +84,7 @@ public final class Minimizer {
             boolean oneMinimal = !budget.isOver()
                     && workers.run(e -> isOneMinimal(required(e, result), plan.singles(), result), this::tick);
             // An unchanged execution has been replayed twice already.
-            if (result != start || !budget.timeMissed()) {
+            if (result != start || !budget.timeLimitReached()) {
                 confirm(result);
             }
             return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
@@ -101,7 +101,7 @@ public final class Minimizer {
         if (budget.stopRequested()) {
             return Ending.STOPPED;
         }
-        return budget.timeMissed() ? Ending.TIME : Ending.DONE;
+        return budget.timeLimitReached() ? Ending.TIME : Ending.DONE;
     }
 
     /** Replays a schedule twice, checks that the replays agree, and returns the execution. */
@@ -115,7 +115,7 @@ public final class Minimizer {
             throw new UnreliableException("the schedule shows its violation only sometimes: the target is not"
                     + " deterministic under control ('audit' finds out why)");
         } else if (!first.schedule().equals(second.schedule()) || !first.violation().sameShape(second.violation())) {
-            throw new UnreliableException("the schedule runs differently from time to time: the target is not"
+            throw new UnreliableException("the schedule runs differently in two replays: the target is not"
                     + " deterministic under control ('audit' finds out why)");
         }
         String recorded = schedule.header().violation();

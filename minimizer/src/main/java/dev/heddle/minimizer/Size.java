@@ -10,8 +10,8 @@ import java.util.Objects;
 /**
  * The order of executions from small to large.
  *
- * <p>The main criterion is the number of deliveries and externals, including those of an
- * {@linkplain Execution#aftermath aftermath}. Ties are broken by the number of externals (a fault is less likely than a
+ * <p>The main criterion is the number of deliveries and externals, including those of a
+ * {@linkplain Execution#fairEndEvents fair end}. Ties are broken by the number of externals (a fault is less likely than a
  * late delivery), by the size of the cluster, and then by readability. The order is total for schedules with the same
  * header.
  */
@@ -35,7 +35,7 @@ public final class Size {
 
     /** Returns the number of deliveries and externals together; a boot is both. */
     public static int total(Execution execution) {
-        return total(execution.events()) + total(execution.aftermath());
+        return total(execution.events()) + total(execution.fairEndEvents());
     }
 
     static int total(List<Event> events) {

@@ -8,13 +8,13 @@ import java.util.List;
  *
  * @param node the node that ran, or null
  * @param cause the index of the event that created the delivered message, timer or task, or -1
- * @param born the deliveries of the messages, timers and tasks that this event created
+ * @param created the deliveries of the messages, timers and tasks that this event created
  */
-public record Step(String node, int cause, List<Event> born) {
+public record Step(String node, int cause, List<Event> created) {
     /** A step without causal relations, used for interventions in simulated time. */
     public static final Step UNRELATED = new Step(null, -1, List.of());
 
     public Step {
-        born = List.copyOf(born);
+        created = List.copyOf(created);
     }
 }

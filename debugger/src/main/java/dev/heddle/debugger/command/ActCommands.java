@@ -52,7 +52,7 @@ final class ActCommands {
     /** Performs the event of a line. */
     void perform(String line) {
         if (line.equals("boot") && session.timed() && session.position() == 0) {
-            moves.onTo(null, session.nodes().size());
+            moves.stopAt(null, session.nodes().size());
         } else if (line.equals("boot")) {
             perform(notBooted());
         } else if (line.equals("settle")) {
@@ -100,8 +100,8 @@ final class ActCommands {
         int chosen = session.explore(Strategies.all().get(0), seed, steps);
         view.note(Presentation.steps(chosen) + " chosen with seed " + seed);
         if (chosen > 0) {
-            Stop met = session.goOn(moves.stops(), chosen);
-            moves.onTo(met, from + chosen);
+            Stop hit = session.goForward(moves.stops(), chosen);
+            moves.stopAt(hit, from + chosen);
         }
         view.rest();
     }
@@ -112,7 +112,7 @@ final class ActCommands {
         session.perform(List.of(session.settle()));
         view.step(from + 1);
         session.goTo(session.timeline().size());
-        view.note(Presentation.steps(session.position() - from - 1) + " followed by rule");
+        view.note(Presentation.steps(session.position() - from - 1) + " followed automatically");
         view.arrived();
         if (session.timeline().passed()) {
             view.note("the end: no violation");

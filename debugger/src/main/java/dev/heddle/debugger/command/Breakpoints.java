@@ -39,7 +39,7 @@ final class Breakpoints {
     }
 
     /** Returns the message for a breakpoint that was hit, or an empty text for any other stop. */
-    String met(Stop stop) {
+    String hitMessage(Stop stop) {
         for (Integer number : stops.keySet()) {
             if (stops.get(number) == stop) {
                 return "break " + number + ": " + stop.text();

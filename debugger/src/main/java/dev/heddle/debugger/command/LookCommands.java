@@ -56,7 +56,7 @@ final class LookCommands {
                 view.text(group);
             }
             String extra = (item.note().isEmpty() ? "" : "  " + item.note())
-                    + (item.ready() ? "" : "  (waits: " + item.waits() + ")");
+                    + (item.ready() ? "" : "  (waits: " + item.blockedReason() + ")");
             view.text(String.format("%4d  ", item.number()) + shown(item) + extra);
         }
         if (items.isEmpty()) {

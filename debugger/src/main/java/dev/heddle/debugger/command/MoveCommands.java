@@ -55,14 +55,14 @@ final class MoveCommands {
         int count = Arguments.count(arguments, 1);
         int from = session.position();
         checkNotAtEnd();
-        Stop met = session.goOn(stops(), count);
-        if (met == null) {
+        Stop hit = session.goForward(stops(), count);
+        if (hit == null) {
             session.goTo((int) Math.min((long) from + count, session.timeline().size()));
         }
         for (int step = from + 1; step <= session.position(); step++) {
             view.step(step);
         }
-        say(met);
+        reportStop(hit);
     }
 
     private void back(String arguments) {
@@ -97,19 +97,19 @@ final class MoveCommands {
     private void run(String arguments) {
         Arguments.none(arguments);
         checkNotAtEnd();
-        onTo(session.goOn(stops(), session.timeline().size()), session.timeline().size());
+        stopAt(session.goForward(stops(), session.timeline().size()), session.timeline().size());
     }
 
     /** Shows the step at which a stop was hit; if none was, moves to step {@code otherwise} first. */
-    void onTo(Stop met, int otherwise) {
-        if (met == null) {
+    void stopAt(Stop hit, int otherwise) {
+        if (hit == null) {
             session.goTo(otherwise);
         }
         if (session.position() > 0) {
             view.step(session.position());
         }
-        say(met);
-        if (met == null && session.timeline().passed() && otherwise == session.timeline().size()) {
+        reportStop(hit);
+        if (hit == null && session.timeline().passed() && otherwise == session.timeline().size()) {
             view.note("the end: no violation");
         }
     }
@@ -118,18 +118,18 @@ final class MoveCommands {
         Stop wanted = StopParser.parse(Arguments.some(arguments, "until SPEC"), session);
         List<Stop> all = new ArrayList<>(List.of(wanted));
         all.addAll(stops());
-        Stop met = session.goOn(all, session.timeline().size());
-        if (met == null) {
+        Stop hit = session.goForward(all, session.timeline().size());
+        if (hit == null) {
             throw missed("no step from here to the end", wanted);
         }
         view.step(session.position());
-        say(met);
+        reportStop(hit);
     }
 
-    private void say(Stop met) {
-        String said = met == null ? "" : breakpoints.met(met);
-        if (!said.isEmpty()) {
-            view.note(said);
+    private void reportStop(Stop hit) {
+        String message = hit == null ? "" : breakpoints.hitMessage(hit);
+        if (!message.isEmpty()) {
+            view.note(message);
         }
         view.arrived();
     }
@@ -139,7 +139,7 @@ final class MoveCommands {
             throw new DebuggerException(session.timeline().size() == 0
                     ? "the execution is empty; add events with 'boot', 'deliver' or 'go' (see 'help')"
                     : "this is the end (" + Session.ending(session.timeline()) + "); "
-                            + Session.wayOn(session.timeline()));
+                            + Session.continuationHint(session.timeline()));
         }
     }
 

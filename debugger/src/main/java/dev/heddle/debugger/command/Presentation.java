@@ -37,7 +37,7 @@ final class Presentation {
     void event(int step) {
         StepRecord record = session.timeline().step(step);
         screen.show(Style.EVENT, String.format("%4d  ", step) + record.scheduled().line()
-                + (record.chosen() || session.timed() ? "" : "  (by rule)"));
+                + (record.chosen() || session.timed() ? "" : "  (automatic)"));
     }
 
     /** Shows the event and the effects of a step; the state of a node that has started is one line. */

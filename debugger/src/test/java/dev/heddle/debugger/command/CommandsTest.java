@@ -269,8 +269,8 @@ class CommandsTest {
 
     @Test
     void fairRunsAFairEnd() {
-        assertTrue(talk.say("goto 6", "fair").contains("2 steps followed by rule"), talk.say("where"));
-        assertTrue(talk.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (by rule)"));
+        assertTrue(talk.say("goto 6", "fair").contains("2 steps followed automatically"), talk.say("where"));
+        assertTrue(talk.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (automatic)"));
     }
 
     @Test

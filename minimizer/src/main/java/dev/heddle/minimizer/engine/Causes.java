@@ -35,16 +35,16 @@ final class Causes implements StepListener {
 
     /** Returns the causal relations of the given events, a prefix of the last execution. */
     List<Step> steps(World world, List<Event> events) {
-        List<Pending> born = world.history().born();
-        Map<Event, Integer> births = new HashMap<>();
+        List<Pending> created = world.history().born();
+        Map<Event, Integer> creators = new HashMap<>();
         List<Step> result = new ArrayList<>(events.size());
         int before = 0;
         for (int i = 0; i < events.size(); i++) {
             Performed step = performed.get(i);
-            int cause = births.getOrDefault(EventShape.handover(events.get(i)), -1);
-            List<Event> own = born.subList(before, step.created()).stream().map(Pending::toEvent).toList();
-            for (Event birth : own) {
-                births.put(birth, i);
+            int cause = creators.getOrDefault(EventShape.handover(events.get(i)), -1);
+            List<Event> own = created.subList(before, step.created()).stream().map(Pending::toEvent).toList();
+            for (Event event : own) {
+                creators.put(event, i);
             }
             result.add(new Step(step.node() < 0 ? null : world.name(step.node()), cause, own));
             before = step.created();

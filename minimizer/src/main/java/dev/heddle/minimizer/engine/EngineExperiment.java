@@ -35,8 +35,8 @@ public final class EngineExperiment implements Experiment {
     private final Map<Integer, Coordinator> coordinators = new HashMap<>();
     private final Causes causes = new Causes();
     private final FairEnds fairEnds = new FairEnds();
-    private final Heartbeat pulse = new Heartbeat();
-    private final Watchdog watchdog = new Watchdog(Thread.currentThread(), pulse);
+    private final Heartbeat heartbeat = new Heartbeat();
+    private final Watchdog watchdog = new Watchdog(Thread.currentThread(), heartbeat);
     private final FreshExecutions fresh;
     private GuidedReplay replay;
 
@@ -122,11 +122,11 @@ public final class EngineExperiment implements Experiment {
     /** Returns the coordinator for a number of nodes, or null if the target does not support it. */
     private Coordinator coordinator(int nodes) {
         if (!coordinators.containsKey(nodes)) {
-            pulse.opens();
+            heartbeat.opens();
             coordinators.put(nodes, open(nodes));
         }
         Coordinator coordinator = coordinators.get(nodes);
-        pulse.of(coordinator);
+        heartbeat.of(coordinator);
         return coordinator;
     }
 

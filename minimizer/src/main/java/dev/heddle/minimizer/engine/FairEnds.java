@@ -13,7 +13,7 @@ import java.util.Optional;
  * differ only in events that are not possible, and a fair end is often a hundred times longer than the rest.
  */
 final class FairEnds {
-    private static final int MOST_EVENTS = 200_000;
+    private static final int MAX_EVENTS = 200_000;
 
     private final Map<Schedule, Optional<Execution>> known = new HashMap<>();
     private int events;
@@ -30,10 +30,10 @@ final class FairEnds {
 
     /** @param result the execution, or null if there was no violation */
     void learn(Schedule begun, Execution result) {
-        if (events > MOST_EVENTS) {
+        if (events > MAX_EVENTS) {
             forget();
         }
-        events += begun.events().size() + (result == null ? 0 : result.events().size() + result.aftermath().size());
+        events += begun.events().size() + (result == null ? 0 : result.events().size() + result.fairEndEvents().size());
         known.put(begun, Optional.ofNullable(result));
     }
 }

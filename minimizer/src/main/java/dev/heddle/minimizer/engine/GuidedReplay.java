@@ -57,13 +57,13 @@ final class GuidedReplay implements Strategy {
             return null;
         }
         if (matching == Matching.IN_TURN) {
-            int place = find(channel, envelope.text());
-            if (place >= channel.choices()) {
+            int index = find(channel, envelope.text());
+            if (index >= channel.choices()) {
                 // Deliver the head of the channel, then retry this event.
                 next--;
                 return channel.get(0);
             }
-            return place < 0 ? null : apply(event, channel.get(place), world);
+            return index < 0 ? null : apply(event, channel.get(index), world);
         }
         List<Message> sameKind = sameKind(channel, EventShape.kind(envelope.text()));
         replacements = Math.max(replacements, sameKind.size());

@@ -49,10 +49,10 @@ public record TraceFormatter(
     /** Returns the text of a trace file for an execution that is recorded already. */
     public String of(Schedule schedule, ExecutionRecord execution, Outcome.Violated end) {
         Header header = schedule.header();
-        Explanation account = new Explanation(execution, end);
+        Explanation explanation = new Explanation(execution, end);
         List<String> words = right.apply(header.nodes())
-                .map(without -> account.linesAgainst(lenient(without, schedule), String.join(", ", header.bugs())))
-                .orElseGet(account::lines);
+                .map(without -> explanation.linesAgainst(lenient(without, schedule), String.join(", ", header.bugs())))
+                .orElseGet(explanation::lines);
         return text(header, words, execution);
     }
 

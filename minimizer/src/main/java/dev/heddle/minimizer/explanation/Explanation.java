@@ -29,8 +29,8 @@ import java.util.function.UnaryOperator;
  */
 public final class Explanation {
     /** The number of leading and trailing steps of a fair end to show. */
-    private static final int FIRST_BY_RULE = 30;
-    private static final int LAST_BY_RULE = 10;
+    private static final int FAIR_END_HEAD = 30;
+    private static final int FAIR_END_TAIL = 10;
 
     private final List<StepRecord> steps;
     private final List<String> nodes;
@@ -56,7 +56,7 @@ public final class Explanation {
     private void addState(List<String> lines) {
         lines.add("");
         lines.add(end.owed()
-                ? "No step broke it: it did not come true in time. State at the end (step of last change):"
+                ? "The property was not satisfied in time. State at the end (step of last change):"
                 : "State at the end (step of last change):");
         for (String node : nodes) {
             lines.add("- " + node + ": " + String.join(", ", since(node)));
@@ -157,13 +157,13 @@ public final class Explanation {
     private List<String> story() {
         List<String> lines = new ArrayList<>();
         int fairEnd = EventShape.fairEnd(steps.stream().map(StepRecord::event).toList());
-        int folded = fairEnd < 0 ? steps.size() : fairEnd + 1 + FIRST_BY_RULE;
-        int unfolded = steps.size() - LAST_BY_RULE;
+        int folded = fairEnd < 0 ? steps.size() : fairEnd + 1 + FAIR_END_HEAD;
+        int unfolded = steps.size() - FAIR_END_TAIL;
         int i = 0;
         while (i < steps.size()) {
             if (i == folded && folded + 1 < unfolded) {
                 lines.add((folded + 1) + "-" + unfolded + ". " + Quantity.of(unfolded - folded, "more step")
-                        + " that follow by rule.");
+                        + " that follow automatically.");
                 i = unfolded;
             }
             if (quiet.get(i)) {

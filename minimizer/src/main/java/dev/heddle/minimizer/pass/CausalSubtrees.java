@@ -16,8 +16,8 @@ final class CausalSubtrees extends SweepPass {
     }
 
     @Override
-    List<Candidate> candidates(Execution current, int place) {
-        BitSet group = new Causality(current).subtree(place);
+    List<Candidate> candidates(Execution current, int index) {
+        BitSet group = new Causality(current).subtree(index);
         return group.cardinality() == 1
                 ? List.of()
                 : Removal.of(current, group, Matching.FIRST_OF_KIND, Matching.LAST_OF_KIND);

@@ -11,12 +11,12 @@ import java.util.BitSet;
 /** Removes runs of neighbouring events, from half of all events down to two: delta debugging (Zeller 2002). */
 final class Chunks implements Pass {
     private final String name;
-    private final int least;
+    private final int minEvents;
     private final Matching[] matchings;
 
-    private Chunks(String name, int least, Matching... matchings) {
+    private Chunks(String name, int minEvents, Matching... matchings) {
         this.name = name;
-        this.least = least;
+        this.minEvents = minEvents;
         this.matchings = matchings;
     }
 
@@ -29,10 +29,10 @@ final class Chunks implements Pass {
      * Returns the pass that postpones deliveries until others need them. On a network that keeps the order of messages,
      * an undelivered message blocks all later ones, so most of a long execution can be removed only this way.
      *
-     * @param least the minimum number of events for this pass to run
+     * @param minEvents the minimum number of events for this pass to run
      */
-    static Chunks postponed(int least) {
-        return new Chunks("postponing", least, Matching.IN_TURN);
+    static Chunks postponed(int minEvents) {
+        return new Chunks("postponing", minEvents, Matching.IN_TURN);
     }
 
     @Override
@@ -66,9 +66,9 @@ final class Chunks implements Pass {
 
             private Sweep sweep() {
                 int chunk = size;
-                return new Sweep(now, order, e -> pieces(e, chunk), (e, place) -> {
+                return new Sweep(now, order, e -> pieces(e, chunk), (e, index) -> {
                     BitSet removed = new BitSet();
-                    removed.set(place * chunk, Math.min(e.events().size(), (place + 1) * chunk));
+                    removed.set(index * chunk, Math.min(e.events().size(), (index + 1) * chunk));
                     return Removal.of(e, removed, matchings);
                 });
             }
@@ -77,6 +77,6 @@ final class Chunks implements Pass {
 
     private int pieces(Execution execution, int chunk) {
         int events = execution.events().size();
-        return events < least ? 0 : (events + chunk - 1) / chunk;
+        return events < minEvents ? 0 : (events + chunk - 1) / chunk;
     }
 }

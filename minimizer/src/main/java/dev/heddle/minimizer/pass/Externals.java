@@ -42,7 +42,7 @@ final class Externals extends ListPass {
             if (taken.get(i) || !EventShape.external(event)) {
                 continue;
             }
-            BitSet atom = Removal.places(i);
+            BitSet atom = Removal.indices(i);
             int from = i + 1;
             IntStream.range(from, events.size())
                     .filter(later -> !taken.get(later) && events.get(later).ends(event))

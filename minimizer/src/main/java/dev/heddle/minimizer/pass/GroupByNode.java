@@ -24,35 +24,35 @@ final class GroupByNode implements Pass {
         return new Sweep(current, null, e -> e.events().size(), GroupByNode::candidates);
     }
 
-    private static List<Candidate> candidates(Execution current, int place) {
+    private static List<Candidate> candidates(Execution current, int index) {
         List<Candidate> candidates = new ArrayList<>();
         List<Step> steps = current.steps();
-        String node = steps.get(place).node();
+        String node = steps.get(index).node();
         if (node == null) {
-            int effect = effect(steps, place);
-            return effect > place + 1 ? List.of(moved(current, place, effect - 1)) : candidates;
+            int effect = effect(steps, index);
+            return effect > index + 1 ? List.of(moved(current, index, effect - 1)) : candidates;
         }
-        int earlier = place - 1;
+        int earlier = index - 1;
         while (earlier >= 0 && !Objects.equals(steps.get(earlier).node(), node)) {
             earlier--;
         }
-        int later = place + 1;
+        int later = index + 1;
         while (later < steps.size() && !Objects.equals(steps.get(later).node(), node)) {
             later++;
         }
-        if (earlier >= 0 && earlier < place - 1) {
-            candidates.add(moved(current, place, earlier + 1));
+        if (earlier >= 0 && earlier < index - 1) {
+            candidates.add(moved(current, index, earlier + 1));
         }
-        if (later < steps.size() && later > place + 1) {
-            candidates.add(moved(current, place, later - 1));
+        if (later < steps.size() && later > index + 1) {
+            candidates.add(moved(current, index, later - 1));
         }
         return candidates;
     }
 
     /** Returns the first event that the given event caused, or -1. */
-    private static int effect(List<Step> steps, int place) {
-        for (int i = place + 1; i < steps.size(); i++) {
-            if (steps.get(i).cause() == place) {
+    private static int effect(List<Step> steps, int index) {
+        for (int i = index + 1; i < steps.size(); i++) {
+            if (steps.get(i).cause() == index) {
                 return i;
             }
         }

@@ -14,15 +14,15 @@ final class MilderFaults extends SweepPass {
     }
 
     @Override
-    List<Candidate> candidates(Execution current, int place) {
+    List<Candidate> candidates(Execution current, int index) {
         List<Event> events = current.events();
         List<Candidate> candidates = new ArrayList<>();
-        for (Event milder : events.get(place).milderForms()) {
+        for (Event milder : events.get(index).milderForms()) {
             List<Event> changed = new ArrayList<>(events);
-            changed.set(place, milder);
+            changed.set(index, milder);
             candidates.add(Candidate.of(current, changed, Matching.EQUAL));
-            for (int later = place + 1; later < events.size(); later++) {
-                if (events.get(later).ends(events.get(place))) {
+            for (int later = index + 1; later < events.size(); later++) {
+                if (events.get(later).ends(events.get(index))) {
                     List<Event> shorter = new ArrayList<>(changed);
                     shorter.remove(later);
                     candidates.add(Candidate.of(current, shorter, Matching.EQUAL));

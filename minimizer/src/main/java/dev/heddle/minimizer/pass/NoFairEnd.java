@@ -17,15 +17,15 @@ final class NoFairEnd extends ListPass {
 
     @Override
     List<Candidate> candidates(Execution current) {
-        int place = EventShape.fairEnd(current.events());
-        if (place < 0) {
+        int index = EventShape.fairEnd(current.events());
+        if (index < 0) {
             return List.of();
         }
-        List<Event> without = new ArrayList<>(current.events().subList(0, place));
+        List<Event> without = new ArrayList<>(current.events().subList(0, index));
         List<Event> healed = new ArrayList<>(without);
         healed.add(new HealAll());
-        without.addAll(current.aftermath());
-        healed.addAll(current.aftermath());
+        without.addAll(current.fairEndEvents());
+        healed.addAll(current.fairEndEvents());
         return List.of(
                 Candidate.of(current, without, Matching.EQUAL), Candidate.of(current, healed, Matching.EQUAL));
     }

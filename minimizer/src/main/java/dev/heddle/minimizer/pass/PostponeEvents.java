@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * later, for example, receives fewer messages.
  */
 final class PostponeEvents implements Mutation {
-    private static final int MOST = 4;
+    private static final int MAX_EDITS = 4;
     private static final double ALL = 0.2;
 
     @Override
@@ -25,27 +25,27 @@ final class PostponeEvents implements Mutation {
         Causality causality = new Causality(current);
         int end = EventShape.fairEnd(current.events());
         if (rng.chance(ALL)) {
-            for (int place = size - 1; place >= 0; place--) {
-                postpone(place, end, order, causality);
+            for (int index = size - 1; index >= 0; index--) {
+                postpone(index, end, order, causality);
             }
         } else {
-            for (int left = 1 + rng.nextInt(MOST); left > 0 && size > 0; left--) {
+            for (int left = 1 + rng.nextInt(MAX_EDITS); left > 0 && size > 0; left--) {
                 postpone(rng.nextInt(size), end, order, causality);
             }
         }
         return Candidate.of(current, order.stream().map(current.events()::get).toList(), Matching.EQUAL);
     }
 
-    private static void postpone(Integer place, int end, List<Integer> order, Causality causality) {
-        List<Integer> dependents = causality.dependents(place);
-        if (place == end) {
+    private static void postpone(Integer index, int end, List<Integer> order, Causality causality) {
+        List<Integer> dependents = causality.dependents(index);
+        if (index == end) {
             return;
         }
-        order.remove(place);
+        order.remove(index);
         int first = end < 0 ? order.size() : order.indexOf(end);
         for (Integer event : dependents) {
             first = Math.min(first, order.indexOf(event));
         }
-        order.add(first, place);
+        order.add(first, index);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** Inserts events that could have happened, removes others, and moves one. */
 final class RandomEdits implements Mutation {
-    private static final int MOST = 3;
+    private static final int MAX_EDITS = 3;
     /** The probability that an inserted event is a fault, if faults are allowed. */
     private static final double FAULT = 0.15;
 
@@ -29,15 +29,15 @@ final class RandomEdits implements Mutation {
     @Override
     public Candidate mutate(Execution current, Rng rng) {
         List<Event> events = new ArrayList<>(current.events());
-        int inserted = rng.nextInt(MOST + 1);
-        int removed = rng.nextInt(MOST);
+        int inserted = rng.nextInt(MAX_EDITS + 1);
+        int removed = rng.nextInt(MAX_EDITS);
         for (int i = 0; i < inserted; i++) {
-            int place = rng.nextInt(current.events().size() + 1);
+            int index = rng.nextInt(current.events().size() + 1);
             List<List<Event>> possible = !faults.isEmpty() && rng.chance(FAULT)
                     ? EventShape.insertions(current.nodes(), faults)
-                    : pending(current, place);
+                    : pending(current, index);
             if (!possible.isEmpty()) {
-                events.addAll(Math.min(place, events.size()), possible.get(rng.nextInt(possible.size())));
+                events.addAll(Math.min(index, events.size()), possible.get(rng.nextInt(possible.size())));
             }
         }
         for (int i = 0; i < removed && !events.isEmpty(); i++) {
@@ -51,10 +51,10 @@ final class RandomEdits implements Mutation {
     }
 
     /** Returns the messages, timers and tasks that are pending before an event. */
-    private static List<List<Event>> pending(Execution current, int place) {
+    private static List<List<Event>> pending(Execution current, int index) {
         Set<Event> pending = new LinkedHashSet<>();
-        for (int i = 0; i < place; i++) {
-            pending.addAll(current.steps().get(i).born());
+        for (int i = 0; i < index; i++) {
+            pending.addAll(current.steps().get(i).created());
             pending.remove(current.events().get(i));
         }
         return pending.stream().map(List::of).toList();

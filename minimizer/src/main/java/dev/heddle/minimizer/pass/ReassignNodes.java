@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
  */
 final class ReassignNodes implements Mutation {
     private static final double TAKE_OVER = 0.4;
-    private static final double FOR_A_WHILE = 0.3;
+    private static final double BOUNDED_RANGE = 0.3;
     private static final double BOOT_LATE = 0.5;
     private static final double KEEP_MESSAGES_IN_FLIGHT = 0.5;
     private static final double LAST_OF_KIND = 0.3;
@@ -45,7 +45,7 @@ final class ReassignNodes implements Mutation {
             return Candidate.of(current, current.events(), matching);
         }
         int from = rng.nextInt(size);
-        int to = rng.chance(FOR_A_WHILE) ? from + rng.nextInt(size - from) + 1 : size;
+        int to = rng.chance(BOUNDED_RANGE) ? from + rng.nextInt(size - from) + 1 : size;
         Map<String, String> assignment = assignments.get(rng.nextInt(assignments.size()));
         boolean bootLate = rng.chance(BOOT_LATE);
         List<Event> events = reassign(current, assignment, from, to, rng.chance(KEEP_MESSAGES_IN_FLIGHT));

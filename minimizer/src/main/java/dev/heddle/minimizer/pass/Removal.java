@@ -22,10 +22,10 @@ final class Removal {
         return matchings.stream().map(m -> Candidate.of(current, left, m)).toList();
     }
 
-    static BitSet places(int... places) {
+    static BitSet indices(int... indices) {
         BitSet set = new BitSet();
-        for (int place : places) {
-            set.set(place);
+        for (int index : indices) {
+            set.set(index);
         }
         return set;
     }

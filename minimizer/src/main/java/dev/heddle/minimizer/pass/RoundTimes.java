@@ -22,11 +22,11 @@ final class RoundTimes extends SweepPass {
     }
 
     @Override
-    List<Candidate> candidates(Execution current, int place) {
+    List<Candidate> candidates(Execution current, int index) {
         List<Event> events = current.events();
-        At event = (At) events.get(place);
-        long before = place == 0 ? 0 : ((At) events.get(place - 1)).nanos();
-        long after = place == events.size() - 1 ? Long.MAX_VALUE : ((At) events.get(place + 1)).nanos();
+        At event = (At) events.get(index);
+        long before = index == 0 ? 0 : ((At) events.get(index - 1)).nanos();
+        long after = index == events.size() - 1 ? Long.MAX_VALUE : ((At) events.get(index + 1)).nanos();
         SortedSet<Long> rounder = new TreeSet<>(
                 Comparator.comparingInt((Long nanos) -> Form.seconds(nanos).length()).thenComparing(nanos -> nanos));
         for (long unit = LARGEST_UNIT; unit >= SMALLEST_UNIT; unit /= 10) {
@@ -37,7 +37,7 @@ final class RoundTimes extends SweepPass {
                 .filter(nanos -> nanos >= before && nanos <= after)
                 .map(nanos -> {
                     List<Event> changed = new ArrayList<>(events);
-                    changed.set(place, new At(nanos, event.event()));
+                    changed.set(index, new At(nanos, event.event()));
                     return Candidate.of(current, changed, Matching.EQUAL);
                 })
                 .toList();

@@ -19,17 +19,17 @@ final class Singles extends SweepPass {
     }
 
     @Override
-    List<Candidate> candidates(Execution current, int place) {
+    List<Candidate> candidates(Execution current, int index) {
         List<Event> events = current.events();
-        if (At.plain(events.get(place)) instanceof End) {
+        if (At.plain(events.get(index)) instanceof End) {
             // Removing the end has no effect: a schedule in simulated time is always written with an end.
             return List.of();
         }
         List<Candidate> candidates =
-                new ArrayList<>(Removal.of(current, Removal.places(place), Matching.SELECTIVE));
-        for (int later = place + 1; later < events.size(); later++) {
-            if (events.get(later).ends(events.get(place))) {
-                candidates.addAll(Removal.of(current, Removal.places(place, later), Matching.EQUAL));
+                new ArrayList<>(Removal.of(current, Removal.indices(index), Matching.SELECTIVE));
+        for (int later = index + 1; later < events.size(); later++) {
+            if (events.get(later).ends(events.get(index))) {
+                candidates.addAll(Removal.of(current, Removal.indices(index, later), Matching.EQUAL));
             }
         }
         return candidates;

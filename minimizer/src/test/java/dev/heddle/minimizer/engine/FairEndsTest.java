@@ -140,7 +140,7 @@ class FairEndsTest {
         Schedule without = schedule("boot n1\nboot n2\nsettle 10s\n");
         try (EngineExperiment experiment = experiment(time -> true)) {
             Execution first = experiment.run(new Candidate(RESET, Matching.EQUAL));
-            assertEquals(List.of(), first.aftermath());
+            assertEquals(List.of(), first.fairEndEvents());
             assertNull(experiment.run(new Candidate(without, Matching.EQUAL)));
             assertEquals(2, fairEnds.get());
 

@@ -86,7 +86,7 @@ class ExplanationTest {
         events.add(Faults.VOCABULARY.parse("settle 1s"));
         ExecutionRecorder recorder = new ExecutionRecorder();
         run(Relay.of(2, 1_000_000), new Schedule(SCHEDULE.header(), events), recorder);
-        assertTrue(recorder.record().steps().size() > commands + events.size(), "the commands were delivered by rule");
+        assertTrue(recorder.record().steps().size() > commands + events.size(), "the commands were delivered automatically");
         return account(recorder.record(), Violation.of("limit", List.of("n1"), "no end")).lines();
     }
 
@@ -96,7 +96,7 @@ class ExplanationTest {
         int settle = lines.indexOf("62. faults stop, and the system has 1s to recover.");
         assertTrue(lines.get(settle + 30).startsWith("92. "), lines.toString());
         String folded = lines.get(settle + 31);
-        assertTrue(folded.matches("93-[0-9]+\\. [0-9]+ more steps that follow by rule\\."),
+        assertTrue(folded.matches("93-[0-9]+\\. [0-9]+ more steps that follow automatically\\."),
                 folded);
         int next = Integer.parseInt(folded.substring(3, folded.indexOf('.'))) + 1;
         assertTrue(lines.get(settle + 32).startsWith(next + ". "), lines.toString());
@@ -105,7 +105,7 @@ class ExplanationTest {
 
     @Test
     void describesAShortFairEndInFull() {
-        assertTrue(fairEndAfter(20).stream().noneMatch(line -> line.contains("follow by rule")));
+        assertTrue(fairEndAfter(20).stream().noneMatch(line -> line.contains("follow automatically")));
     }
 
     @Test
@@ -232,7 +232,7 @@ class ExplanationTest {
         Violation violation = Violation.of("limit", List.of("n1"), "n1 never has 9");
         List<String> lines = new Explanation(seen.record(), new Outcome.Violated(violation, true)).lines();
         assertEquals(
-                List.of("No step broke it: it did not come true in time. State at the end (step of last change):",
+                List.of("The property was not satisfied in time. State at the end (step of last change):",
                         "- n1: sum 4 (4)"),
                 lines.subList(lines.size() - 2, lines.size()));
         assertEquals(4, seen.record().lastChange(List.of("n1")));

@@ -103,16 +103,16 @@ class PassesTest {
             Proposals proposals = new Singles().propose(STORY, new Rng(seed));
             List<Event> current = STORY.events();
             Set<Event> removed = new HashSet<>();
-            int places = 0;
+            int indices = 0;
             for (Candidate c = proposals.next(); c != null; c = proposals.next()) {
                 List<Event> gone = new ArrayList<>(current);
                 gone.removeAll(c.schedule().events());
-                places += removed.addAll(gone) ? 1 : 0;
-                if (places >= 4 && gone.size() == 1 && current.size() == STORY.events().size()) {
-                    int place = current.indexOf(gone.get(0));
+                indices += removed.addAll(gone) ? 1 : 0;
+                if (indices >= 4 && gone.size() == 1 && current.size() == STORY.events().size()) {
+                    int index = current.indexOf(gone.get(0));
                     current = c.schedule().events();
                     List<Step> steps = new ArrayList<>(STORY.steps());
-                    steps.remove(place);
+                    steps.remove(index);
                     proposals.accepted(
                             new Execution(STORY.nodes(), c.schedule(), STORY.violation(), steps));
                 }

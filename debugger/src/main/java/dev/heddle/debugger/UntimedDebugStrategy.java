@@ -12,43 +12,43 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The debugger's strategy in asynchronous time, whose schedules list every choice. */
-final class UntimedPassage implements Passage {
+final class UntimedDebugStrategy implements DebugStrategy {
     private final List<Event> exact;
-    private final Strategy free;
+    private final Strategy fuzzer;
     private final List<Event> rest;
     private final List<TimelineEntry> entries = new ArrayList<>();
-    private int freeLeft;
-    private int freelyChosen;
+    private int fuzzStepsLeft;
+    private int fuzzedSteps;
     private int nextExact;
     private int nextRest;
     private int steps;
-    private int lost = -1;
+    private int divergedAt = -1;
     private String hindrance;
 
     /**
-     * @param free the strategy that chooses after the exact events, or null
-     * @param freeChoices the maximal number of its choices
+     * @param fuzzer the strategy that chooses after the exact events, or null
+     * @param fuzzSteps the maximal number of its choices
      */
-    UntimedPassage(List<Event> exact, Strategy free, int freeChoices, List<Event> rest) {
+    UntimedDebugStrategy(List<Event> exact, Strategy fuzzer, int fuzzSteps, List<Event> rest) {
         this.exact = exact;
-        this.free = free;
+        this.fuzzer = fuzzer;
         this.rest = rest;
-        freeLeft = free == null ? 0 : freeChoices;
+        fuzzStepsLeft = fuzzer == null ? 0 : fuzzSteps;
     }
 
     /** Follows events exactly, and nothing after them. */
-    static UntimedPassage exactly(List<Event> events) {
-        return new UntimedPassage(events, null, 0, List.of());
+    static UntimedDebugStrategy exactly(List<Event> events) {
+        return new UntimedDebugStrategy(events, null, 0, List.of());
     }
 
     @Override
     public Action choose(World world) {
-        if (lost >= 0) {
+        if (divergedAt >= 0) {
             return null;
         } else if (nextExact < exact.size()) {
             return followed(world);
         }
-        Action action = freeLeft > 0 ? free(world) : null;
+        Action action = fuzzStepsLeft > 0 ? fuzz(world) : null;
         return action == null ? fromRest(world) : action;
     }
 
@@ -56,7 +56,7 @@ final class UntimedPassage implements Passage {
         Event event = exact.get(nextExact);
         Action action = Match.EXACT.find(event, world);
         if (action == null) {
-            lost = nextExact;
+            divergedAt = nextExact;
             hindrance = ((ReplayableEvent) event).hindrance(world);
             return null;
         }
@@ -65,15 +65,15 @@ final class UntimedPassage implements Passage {
         return action;
     }
 
-    private Action free(World world) {
-        Action action = free.choose(world);
+    private Action fuzz(World world) {
+        Action action = fuzzer.choose(world);
         // Strategies boot every node first, but some are up already.
-        for (int i = 0; i < world.size() && action instanceof ExternalAction deed && !deed.possible(world); i++) {
-            action = free.choose(world);
+        for (int i = 0; i < world.size() && action instanceof ExternalAction external && !external.possible(world); i++) {
+            action = fuzzer.choose(world);
         }
-        freeLeft = action == null ? 0 : freeLeft - 1;
+        fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;
         if (action != null) {
-            freelyChosen++;
+            fuzzedSteps++;
             done(action.toEvent());
         }
         return action;
@@ -97,8 +97,8 @@ final class UntimedPassage implements Passage {
     }
 
     @Override
-    public int lost() {
-        return lost;
+    public int divergedAt() {
+        return divergedAt;
     }
 
     @Override
@@ -107,8 +107,8 @@ final class UntimedPassage implements Passage {
     }
 
     @Override
-    public int freelyChosen() {
-        return freelyChosen;
+    public int fuzzedSteps() {
+        return fuzzedSteps;
     }
 
     @Override
@@ -119,7 +119,7 @@ final class UntimedPassage implements Passage {
             script.add(done ? new TimelineEntry(happened.get(entry.step() - 1).event(), entry.step()) : entry);
         }
         rest.subList(nextRest, rest.size())
-                .forEach(event -> script.add(new TimelineEntry(event, TimelineEntry.BEYOND)));
+                .forEach(event -> script.add(new TimelineEntry(event, TimelineEntry.NOT_REACHED)));
         return List.copyOf(script);
     }
 }

@@ -8,15 +8,15 @@ import java.util.List;
  * The debugger's strategy. Replays a prefix strictly, optionally lets the fuzzer choose some steps, and then replays
  * the rest leniently.
  */
-interface Passage extends Strategy {
+interface DebugStrategy extends Strategy {
     /** Returns the index at which the strict prefix diverged, or -1. */
-    int lost();
+    int divergedAt();
 
     /** Returns the reason for the divergence, or null. */
     String hindrance();
 
     /** Returns the number of steps that the fuzzer chose. */
-    int freelyChosen();
+    int fuzzedSteps();
 
     /** Returns all events with their step numbers. Executed events appear as recorded, not as requested. */
     List<TimelineEntry> script(List<StepRecord> happened);

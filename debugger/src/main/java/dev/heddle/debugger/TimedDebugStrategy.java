@@ -13,22 +13,22 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The debugger's strategy in simulated time, whose schedules list only interventions. */
-final class TimedPassage implements Passage {
+final class TimedDebugStrategy implements DebugStrategy {
     private final List<Event> events;
     private final TimedReplay replay;
-    private final Strategy free;
-    private final int freeFrom;
+    private final Strategy fuzzer;
+    private final int fuzzFrom;
     private final int lastStep;
-    private int freeLeft;
-    private int freelyChosen;
+    private int fuzzStepsLeft;
+    private int fuzzedSteps;
     private int steps;
 
-    private TimedPassage(List<Event> events, int exact, Strategy free, int freeFrom, int freeChoices, int lastStep) {
+    private TimedDebugStrategy(List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
         this.events = events;
         replay = new TimedReplay(events, exact);
-        this.free = free;
-        this.freeFrom = freeFrom;
-        freeLeft = freeChoices;
+        this.fuzzer = fuzzer;
+        this.fuzzFrom = fuzzFrom;
+        fuzzStepsLeft = fuzzSteps;
         this.lastStep = lastStep;
     }
 
@@ -38,22 +38,22 @@ final class TimedPassage implements Passage {
      * @param exact the number of leading events to replay strictly
      * @param lastStep the number of the last step to run
      */
-    static TimedPassage following(List<Event> events, int exact, int lastStep) {
-        return new TimedPassage(events, exact, null, 0, 0, lastStep);
+    static TimedDebugStrategy following(List<Event> events, int exact, int lastStep) {
+        return new TimedDebugStrategy(events, exact, null, 0, 0, lastStep);
     }
 
-    /** Returns a replay in which {@code free} chooses the steps that follow step {@code freeFrom}. */
-    static TimedPassage exploring(List<Event> events, Strategy free, int freeFrom, int freeChoices) {
-        return new TimedPassage(events, 0, free, freeFrom, freeChoices, Integer.MAX_VALUE);
+    /** Returns a replay in which {@code fuzzer} chooses the steps that follow step {@code fuzzFrom}. */
+    static TimedDebugStrategy exploring(List<Event> events, Strategy fuzzer, int fuzzFrom, int fuzzSteps) {
+        return new TimedDebugStrategy(events, 0, fuzzer, fuzzFrom, fuzzSteps, Integer.MAX_VALUE);
     }
 
     @Override
     public Action choose(World world) {
         Action action = null;
-        if (steps >= freeFrom && freeLeft > 0) {
-            action = free.choose(world);
-            freeLeft = action == null ? 0 : freeLeft - 1;
-            freelyChosen += action == null ? 0 : 1;
+        if (steps >= fuzzFrom && fuzzStepsLeft > 0) {
+            action = fuzzer.choose(world);
+            fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;
+            fuzzedSteps += action == null ? 0 : 1;
         }
         if (action == null && steps < lastStep) {
             action = replay.choose(world);
@@ -63,7 +63,7 @@ final class TimedPassage implements Passage {
     }
 
     @Override
-    public int lost() {
+    public int divergedAt() {
         return replay.divergence() == null ? -1 : replay.divergence().event() - 1;
     }
 
@@ -73,8 +73,8 @@ final class TimedPassage implements Passage {
     }
 
     @Override
-    public int freelyChosen() {
-        return freelyChosen;
+    public int fuzzedSteps() {
+        return fuzzedSteps;
     }
 
     @Override
@@ -89,7 +89,7 @@ final class TimedPassage implements Passage {
         int reached = replay.reached();
         boolean ended = reached > 0 && At.plain(events.get(reached - 1)) instanceof End;
         events.subList(ended ? reached - 1 : reached, events.size())
-                .forEach(event -> script.add(new TimelineEntry(event, TimelineEntry.BEYOND)));
+                .forEach(event -> script.add(new TimelineEntry(event, TimelineEntry.NOT_REACHED)));
         script.sort(Comparator.comparingLong(entry -> entry.event().atNanos()));
         return List.copyOf(script);
     }
