@@ -23,7 +23,8 @@ final class TimedDebugStrategy implements DebugStrategy {
     private int fuzzedSteps;
     private int steps;
 
-    private TimedDebugStrategy(List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
+    private TimedDebugStrategy(
+            List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
         this.events = events;
         replay = new TimedReplay(events, exact);
         this.fuzzer = fuzzer;

@@ -68,7 +68,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
     private Action fuzz(World world) {
         Action action = fuzzer.choose(world);
         // Strategies boot every node first, but some are up already.
-        for (int i = 0; i < world.size() && action instanceof ExternalAction external && !external.possible(world); i++) {
+        for (int i = 0; i < world.size() && action instanceof ExternalAction event && !event.possible(world); i++) {
             action = fuzzer.choose(world);
         }
         fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;

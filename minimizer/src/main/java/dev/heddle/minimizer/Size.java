@@ -11,9 +11,9 @@ import java.util.Objects;
  * The order of executions from small to large.
  *
  * <p>The main criterion is the number of deliveries and externals, including those of a
- * {@linkplain Execution#fairEndEvents fair end}. Ties are broken by the number of externals (a fault is less likely than a
- * late delivery), by the size of the cluster, and then by readability. The order is total for schedules with the same
- * header.
+ * {@linkplain Execution#fairEndEvents fair end}. Ties are broken by the number of externals (a fault is less
+ * likely than a late delivery), by the size of the cluster, and then by readability. The order is total for schedules
+ * with the same header.
  */
 public final class Size {
     /** The order by the number of deliveries and externals only. */

@@ -6,8 +6,8 @@ import java.util.List;
  * The Raft algorithm of one server, as a function from a state and an input to the next state and its effects. It has
  * no state of its own and reads no clock: {@code nowNanos} is the server's monotonic time, with an arbitrary origin.
  *
- * <p>This class dispatches inputs to {@link Elections}, {@link Replication} (leaders), {@link FollowerReplication} (followers),
- * {@link Snapshots}, {@link Reads}, {@link MembershipChanges} and {@link Terms}.
+ * <p>This class dispatches inputs to {@link Elections}, {@link Replication} (leaders), {@link FollowerReplication}
+ * (followers), {@link Snapshots}, {@link Reads}, {@link MembershipChanges} and {@link Terms}.
  */
 public final class Raft {
 

@@ -106,7 +106,8 @@ public final class RaftActor extends AbstractActorWithTimers {
         } else if (input instanceof ClientRead read) {
             finish(before, raft.read(before, clients.register(read, getSender()), nowNanos(), outbox));
         } else if (input instanceof ChangeMembership change) {
-            finish(before, raft.changeMembership(before, change, clients.register(null, getSender()), nowNanos(), outbox));
+            long ticket = clients.register(null, getSender());
+            finish(before, raft.changeMembership(before, change, ticket, nowNanos(), outbox));
         } else if (input instanceof TransferLeadership transfer) {
             handleTransfer(before, transfer);
         } else {

@@ -126,7 +126,8 @@ class EngineExperimentTest {
 
         Execution execution = run(Matching.EQUAL, settling);
         assertEquals(settling.events(), execution.events());
-        assertEquals(List.of("deliver c1 -> n1 add 12 #1"), execution.fairEndEvents().stream().map(Event::line).toList());
+        assertEquals(List.of("deliver c1 -> n1 add 12 #1"),
+                execution.fairEndEvents().stream().map(Event::line).toList());
         assertEquals(execution, run(Matching.EQUAL, execution.schedule()));
 
         Execution smallest = minimizer(1, 500).run(settling).execution();
@@ -153,7 +154,8 @@ class EngineExperimentTest {
         assertEquals(-1, execution.steps().get(0).cause());
         assertEquals("n2", execution.steps().get(7).node());
         assertNull(execution.steps().get(3).node());
-        assertEquals(List.of(Faults.VOCABULARY.parse("deliver n2 -> n3 Sum{6} #1")), execution.steps().get(5).created());
+        assertEquals(List.of(Faults.VOCABULARY.parse("deliver n2 -> n3 Sum{6} #1")),
+                execution.steps().get(5).created());
     }
 
     @Test

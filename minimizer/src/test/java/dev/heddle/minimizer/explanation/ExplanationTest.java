@@ -86,7 +86,8 @@ class ExplanationTest {
         events.add(Faults.VOCABULARY.parse("settle 1s"));
         ExecutionRecorder recorder = new ExecutionRecorder();
         run(Relay.of(2, 1_000_000), new Schedule(SCHEDULE.header(), events), recorder);
-        assertTrue(recorder.record().steps().size() > commands + events.size(), "the commands were delivered automatically");
+        assertTrue(recorder.record().steps().size() > commands + events.size(),
+                "the commands were delivered automatically");
         return account(recorder.record(), Violation.of("limit", List.of("n1"), "no end")).lines();
     }
 
