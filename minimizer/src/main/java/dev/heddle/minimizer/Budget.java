@@ -14,7 +14,6 @@ final class Budget {
     private final long endNanos;
     private final long lowNanos;
     private final AtomicReference<Execution> best = new AtomicReference<>();
-    private volatile long reservedNanos;
     private volatile boolean stopRequested;
     private volatile boolean timeUp;
     private volatile boolean timeLow;
@@ -25,11 +24,6 @@ final class Budget {
         boolean limited = timeNanos <= Long.MAX_VALUE / 2;
         endNanos = limited ? start + timeNanos : Long.MAX_VALUE;
         lowNanos = limited ? endNanos - timeNanos / RESERVED_PART : Long.MAX_VALUE;
-    }
-
-    /** Ends all searches this much earlier, to leave time for work that cannot be interrupted. */
-    void reserve(long nanos) {
-        reservedNanos = nanos;
     }
 
     void countReplay() {
@@ -79,6 +73,6 @@ final class Budget {
     }
 
     private boolean isPast(long nanos) {
-        return nanos != Long.MAX_VALUE && clock.getAsLong() + reservedNanos - nanos > 0;
+        return nanos != Long.MAX_VALUE && clock.getAsLong() - nanos > 0;
     }
 }

@@ -33,8 +33,6 @@ public final class Minimizer {
     /** The number of alternative executions to look for, and the attempts allowed for each. */
     private static final int OTHER_EXECUTIONS = 4;
     private static final int MAX_RANDOM_EXECUTIONS = 64;
-    /** The replays that follow the end of the search: one that is in progress, and two that confirm the result. */
-    private static final int FINAL_REPLAYS = 3;
 
     private final Supplier<? extends Experiment> experiments;
     private final Function<Execution, Plan> plans;
@@ -66,7 +64,7 @@ public final class Minimizer {
     }
 
     /**
-     * Minimizes a schedule.
+     * Minimizes a schedule. If the time limit is reached, the result is not replayed again; the caller must verify it.
      *
      * @throws UnreliableException if the schedule does not show the violation every time
      * @throws UncontrolledException if the target's behavior is uncontrolled in the schedule or in the result
@@ -83,8 +81,8 @@ public final class Minimizer {
             Execution result = tidy(workers, plan, explored, stages);
             boolean oneMinimal = !budget.isOver()
                     && workers.run(e -> isOneMinimal(required(e, result), plan.singles(), result), this::tick);
-            // An unchanged execution has been replayed twice already.
-            if (result != start || !budget.timeLimitReached()) {
+            // Confirming starts the target twice, which takes seconds for a cluster.
+            if (ending() != Ending.TIME) {
                 confirm(result);
             }
             return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
@@ -126,17 +124,14 @@ public final class Minimizer {
         return first;
     }
 
-    /** Replays a schedule on two new experiments. The second, warm replay determines the time to reserve. */
     private List<Execution> replayTwice(Schedule schedule) {
         Candidate candidate = new Candidate(schedule, Matching.EQUAL);
         List<Execution> runs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            long startNanos = budget.nanos();
             try (WorkerPool fresh = new WorkerPool(experiments, 1)) {
                 budget.countReplay();
                 runs.add(fresh.run(experiment -> experiment.run(candidate), this::tick));
             }
-            budget.reserve(FINAL_REPLAYS * (budget.nanos() - startNanos));
         }
         return runs;
     }

@@ -316,7 +316,7 @@ class MinimizerTest {
     }
 
     @Test
-    void slowReplaysStayWithinTheTimeLimit() {
+    void noReplayStartsAfterTheTimeLimit() {
         long replayNanos = 10;
         for (long limitNanos = 2 * replayNanos; limitNanos < 20 * replayNanos; limitNanos += 7) {
             AtomicLong clock = new AtomicLong();
@@ -331,8 +331,8 @@ class MinimizerTest {
                     .run(first(500));
 
             assertEquals(Ending.TIME, result.ending());
-            assertTrue(result.nanos() <= limitNanos, result.nanos() + " of " + limitNanos);
-            assertTrue(result.nanos() > limitNanos - 3 * replayNanos, result.nanos() + " of " + limitNanos);
+            assertTrue(result.nanos() <= limitNanos + replayNanos, result.nanos() + " of " + limitNanos);
+            assertTrue(result.nanos() >= limitNanos, result.nanos() + " of " + limitNanos);
         }
     }
 
