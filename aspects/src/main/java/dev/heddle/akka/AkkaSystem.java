@@ -161,7 +161,7 @@ final class AkkaSystem extends ScenarioSystem {
     }
 
     @Override
-    public boolean lifeless(Node node) {
+    public boolean hasNoLiveActors(Node node) {
         CellState top = registry.slot(node).top();
         return top == null || top.cell.isTerminated();
     }

@@ -146,7 +146,7 @@ final class ClusterSystem extends ScenarioSystem {
     }
 
     @Override
-    public boolean lifeless(Node node) {
+    public boolean hasNoLiveActors(Node node) {
         ActorSystem system = of(node).system();
         return system == null || system.whenTerminated().isCompleted();
     }

@@ -281,7 +281,7 @@ public final class Session {
 
     /** Checks that the same messages, timers and tasks were created again. */
     private void checkSameOutput(World world) {
-        List<Pending> created = world.history().born();
+        List<Pending> created = world.history().created();
         int index = 0;
         for (int step = 1; step <= position; step++) {
             for (Event event : timeline.step(step).output().sent()) {

@@ -107,7 +107,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Chooses the next action; returns the outcome if there is none. */
         private Outcome chosen() {
-            if (!goesOn(steps)) {
+            if (!shouldContinue(steps)) {
                 return ended(Ending.LIMIT, steps, false);
             }
             action = strategy.choose(world);
@@ -126,7 +126,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Returns true if the limits allow another step. The fair end has its own limits. */
-    private boolean goesOn(long steps) {
+    private boolean shouldContinue(long steps) {
         return world.fairEnd().begun() || world.deliveries() < options.maxDeliveries() && steps < options.maxSteps();
     }
 

@@ -28,10 +28,10 @@ public final class ExecutionRecorder implements StepListener {
             pending.add(messages.size());
             messages.add(new Message(sent, steps.size(), 0));
         }
-        List<Pending> born = world.history().born();
+        List<Pending> created = world.history().created();
         for (Iterator<Integer> rest = pending.iterator(); rest.hasNext(); ) {
             int index = rest.next();
-            if (!world.isPending(born.get(index))) {
+            if (!world.isPending(created.get(index))) {
                 Message message = messages.get(index);
                 messages.set(index, new Message(message.delivery(), message.sent(), steps.size()));
                 rest.remove();

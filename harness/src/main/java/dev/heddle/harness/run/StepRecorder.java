@@ -36,7 +36,7 @@ final class StepRecorder {
         boolean byRule = chosen == chosenBefore || world.simulated() && event instanceof Handover;
         chosenBefore = chosen;
         NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);
-        List<Handover> sent = history.born().subList(sentBefore, history.born().size()).stream()
+        List<Handover> sent = history.created().subList(sentBefore, history.created().size()).stream()
                 .map(pending -> (Handover) pending.toEvent())
                 .toList();
         sentBefore += sent.size();

@@ -60,8 +60,8 @@ final class CommandMove extends Move {
             return null;
         }
         String client = "c" + (1 + rng.nextInt(clients));
-        Node servant = serving(client, world);
-        Node receiver = receiver(text, returns(servant, rng) ? servant : addressees(world).up(i), world, rng);
+        Node server = serving(client, world);
+        Node receiver = receiver(text, returns(server, rng) ? server : addressees(world).up(i), world, rng);
         return receiver == null ? null : new Command(client, receiver.name(), text);
     }
 
@@ -76,8 +76,8 @@ final class CommandMove extends Move {
         return others.isEmpty() ? null : others.get(rng.nextInt(others.size()));
     }
 
-    private boolean returns(Node servant, Rng rng) {
-        if (servant == null) {
+    private boolean returns(Node server, Rng rng) {
+        if (server == null) {
             return false;
         }
         loyalty = loyalty < 0 ? rng.nextDouble() : loyalty;

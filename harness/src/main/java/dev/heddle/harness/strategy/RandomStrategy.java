@@ -100,12 +100,12 @@ final class RandomStrategy implements Strategy {
             busy |= possible && !moves[i].fault();
         }
         if (!busy) {
-            calm();
+            stopFaults();
         }
     }
 
     /** Disables the {@linkplain Move#idle idle} moves for this step. */
-    private void calm() {
+    private void stopFaults() {
         for (int i = 0; i < moves.length; i++) {
             if (moves[i].move().idle()) {
                 chances[i] = 0;

@@ -58,7 +58,7 @@ final class ClientHistory {
     }
 
     /** Returns a copy of a message. Records the copy if it is a client's command. */
-    Message doubled(Message message) {
+    Message duplicated(Message message) {
         Message copy = message.copy();
         copy.operation = message.operation;
         if (message.operation != Response.NO_OPERATION) {

@@ -37,7 +37,7 @@ public final class ExecutionThreads {
         running = Thread.currentThread();
         thrown = null;
         over = false;
-        goOn();
+        runSteps();
         started.forEach(ExecutionThreads::join);
         started.clear();
         idle.clear();
@@ -96,7 +96,7 @@ public final class ExecutionThreads {
         }
     }
 
-    private void goOn() {
+    private void runSteps() {
         boolean more = true;
         while (more) {
             try {
@@ -138,7 +138,7 @@ public final class ExecutionThreads {
     }
 
     private Thread start() {
-        Thread thread = new Thread(this::goOn, Thread.currentThread().getName());
+        Thread thread = new Thread(this::runSteps, Thread.currentThread().getName());
         thread.setDaemon(true);
         started.add(thread);
         return thread;

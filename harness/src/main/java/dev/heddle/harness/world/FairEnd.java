@@ -26,7 +26,7 @@ public final class FairEnd {
             node.disk().mend();
         }
         if (pendingEvents.time() != null) {
-            pendingEvents.time().calm(nodes);
+            pendingEvents.time().stopFaults(nodes);
         }
         overNanos = untilNanos;
     }

@@ -7,33 +7,33 @@ import java.util.List;
 /** The record of an execution. It contains references only; texts are created when they are needed. */
 public final class History {
     private final ArrayList<Action> performed = new ArrayList<>();
-    private final ArrayList<Pending> born = new ArrayList<>();
+    private final ArrayList<Pending> created = new ArrayList<>();
     private final ArrayList<Response> responses = new ArrayList<>();
     /** The number of messages, timers and tasks created before the current step. */
-    private int bornBeforeStep;
+    private int createdBeforeStep;
 
     void clear() {
         performed.clear();
-        born.clear();
+        created.clear();
         responses.clear();
-        bornBeforeStep = 0;
+        createdBeforeStep = 0;
     }
 
     /** @param chosen false for a step that a fixed rule determined */
     void performed(Action action, boolean chosen) {
-        bornBeforeStep = born.size();
+        createdBeforeStep = created.size();
         if (chosen) {
             performed.add(action);
         }
     }
 
-    void born(Pending pending) {
-        born.add(pending);
+    void created(Pending pending) {
+        created.add(pending);
     }
 
     /** Returns the number of messages, timers and tasks that the current step has created. */
     int bornInStep() {
-        return born.size() - bornBeforeStep;
+        return created.size() - createdBeforeStep;
     }
 
     void responded(Response response) {
@@ -42,7 +42,7 @@ public final class History {
 
     /** Returns the number of messages, timers and tasks created so far. */
     public int size() {
-        return born.size();
+        return created.size();
     }
 
     /** Returns the chosen actions in order, without the steps of the fair end. */
@@ -51,8 +51,8 @@ public final class History {
     }
 
     /** Returns all messages, timers and tasks in the order in which they were created. */
-    public List<Pending> born() {
-        return java.util.Collections.unmodifiableList(born);
+    public List<Pending> created() {
+        return java.util.Collections.unmodifiableList(created);
     }
 
     /** Returns the answers to clients, in order. */

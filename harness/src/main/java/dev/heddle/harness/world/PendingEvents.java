@@ -74,7 +74,7 @@ final class PendingEvents {
     }
 
     void add(Message message) {
-        born(message);
+        created(message);
         network.add(message);
         if (time != null && message.channel() != null && !time.send(message)) {
             network.remove(message);
@@ -83,7 +83,7 @@ final class PendingEvents {
 
     void add(Timer timer) {
         timer.join(timer.owner().timers);
-        born(timer);
+        created(timer);
         timers.add(timer);
         if (time != null) {
             time.arm(timer);
@@ -92,7 +92,7 @@ final class PendingEvents {
 
     void add(Task task) {
         task.join(task.owner().tasks);
-        born(task);
+        created(task);
         tasks.add(task);
         if (time != null) {
             time.submit(task);
@@ -112,7 +112,7 @@ final class PendingEvents {
 
     /** Replaces a pending message by another one. */
     void replace(Message message, Message other) {
-        history.born(other);
+        history.created(other);
         other.dueNanos = message.dueNanos;
         network.replace(message, other);
     }
@@ -124,7 +124,7 @@ final class PendingEvents {
         network.crashed(node);
     }
 
-    private void born(Pending pending) {
+    private void created(Pending pending) {
         if (history.bornInStep() == MAX_BIRTHS_PER_STEP) {
             UncontrolledBehavior endless = UncontrolledBehavior.endless(pending.text(), MAX_BIRTHS_PER_STEP);
             failures.uncontrolled(endless);
@@ -132,6 +132,6 @@ final class PendingEvents {
             throw new PowerLoss();
         }
         pending.serial = history.size();
-        history.born(pending);
+        history.created(pending);
     }
 }

@@ -106,7 +106,7 @@ public final class SimulatedTime {
     }
 
     /** Ends all pauses, losses and unusual latencies. */
-    void calm(List<Node> nodes) {
+    void stopFaults(List<Node> nodes) {
         for (Node node : nodes) {
             node.pausedUntilNanos = 0;
             node.slowCallNanos = 0;

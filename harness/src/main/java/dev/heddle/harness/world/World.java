@@ -183,8 +183,8 @@ public final class World implements Cluster {
     }
 
     /** Returns true if a node is up but its top-level actor has stopped. */
-    public boolean lifeless(Node node) {
-        return node.up() && system.lifeless(node);
+    public boolean hasNoLiveActors(Node node) {
+        return node.up() && system.hasNoLiveActors(node);
     }
 
     public Network network() {
@@ -424,7 +424,7 @@ public final class World implements Cluster {
 
     /** Duplicates a message, even if its sender has crashed. */
     public void duplicate(Message message) {
-        pendingEvents.add(clients.doubled(message));
+        pendingEvents.add(clients.duplicated(message));
     }
 
     /** Advances the clock to the time at which a message, timer or task reaches its actor in simulated time. */

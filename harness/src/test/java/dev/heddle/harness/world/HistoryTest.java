@@ -108,9 +108,9 @@ class HistoryTest {
         Bench bench = Bench.up(3, rng.chance(0.5) ? NetworkKind.FIFO : NetworkKind.UDP);
         List<Event> expected = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            Pending born = bear(bench, rng);
+            Pending created = bear(bench, rng);
             if (rng.chance(0.2)) {
-                assertTrue(born.occurrence() > 0);
+                assertTrue(created.occurrence() > 0);
             }
             if (rng.chance(0.6)) {
                 perform(bench, rng, expected);
@@ -142,8 +142,8 @@ class HistoryTest {
         } else if (world.channelCount() > 0) {
             Channel channel = world.channel(rng.nextInt(world.channelCount()));
             Message message = channel.get(rng.nextInt(channel.choices()));
-            boolean doubled = world.udp() && rng.chance(0.2) && message.exposed();
-            action = doubled ? Match.EXACT.find(new Duplicate(message.envelope()), world) : message;
+            boolean duplicated = world.udp() && rng.chance(0.2) && message.exposed();
+            action = duplicated ? Match.EXACT.find(new Duplicate(message.envelope()), world) : message;
         }
         if (action != null) {
             expected.add(action.toEvent());

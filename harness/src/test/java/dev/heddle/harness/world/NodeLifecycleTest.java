@@ -36,7 +36,7 @@ class NodeLifecycleTest {
         assertEquals(0, node.incarnation());
         assertEquals(0, world.upCount());
         bench.send("n2", "n1", "from the dead");
-        assertEquals(List.of(), world.history().born());
+        assertEquals(List.of(), world.history().created());
     }
 
     @Test
@@ -90,7 +90,7 @@ class NodeLifecycleTest {
         };
         bench.crash("n1");
         assertEquals(List.of(), bench.node("n1").disk().records());
-        assertEquals(List.of(), world.history().born());
+        assertEquals(List.of(), world.history().created());
         assertEquals(List.of(), world.history().responses());
         assertEquals(List.of(), world.tasks());
         assertNull(world.failure());
@@ -225,7 +225,7 @@ class NodeLifecycleTest {
         bench.submit("n1", "j");
         assertThrows(UnsupportedOperationException.class, () -> world.tasks().clear());
         assertThrows(UnsupportedOperationException.class, () -> world.nodes().clear());
-        assertThrows(UnsupportedOperationException.class, () -> world.history().born().clear());
+        assertThrows(UnsupportedOperationException.class, () -> world.history().created().clear());
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class Part<S> {
     /** The maximum number of times that an operation is applied to a state in one attempt to repair the order. */
-    private static final int MENDING = 500;
+    private static final int REPAIR_BUDGET = 500;
     /** The step cache is cleared when it exceeds two entries per operation by this amount. */
     private static final int SPARE = 1 << 12;
 
@@ -57,7 +57,7 @@ final class Part<S> {
         }
         int valid = position(changed);
         for (int redone = 0; redone < valid; redone = Math.max(1, 2 * redone)) {
-            if (search(order.subList(0, valid - redone), Math.min(MENDING, bound)) == Verdict.LINEARIZABLE) {
+            if (search(order.subList(0, valid - redone), Math.min(REPAIR_BUDGET, bound)) == Verdict.LINEARIZABLE) {
                 return Verdict.LINEARIZABLE;
             }
         }
