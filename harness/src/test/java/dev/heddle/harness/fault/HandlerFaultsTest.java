@@ -12,10 +12,10 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.StrictReplay;
-import dev.heddle.harness.toy.Alarm;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Job;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
+import dev.heddle.harness.toy.ToyTask;
+import dev.heddle.harness.toy.ToyTimer;
 import dev.heddle.harness.world.InjectedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,10 +96,10 @@ class HandlerFaultsTest {
 
     @Test
     void timersAndTasksHaveCrashPoints() {
-        bench.world.port().arm(new Alarm(bench.at("n2"), 1, "t", this::persist));
+        bench.world.port().arm(new ToyTimer(bench.at("n2"), 1, "t", this::persist));
         assertTrue(bench.follow("crash n2 during fire n2 t #1 after sync 1"));
         assertTrue(bench.follow("recover n2"));
-        bench.world.port().submit(new Job(bench.at("n2/x"), "j", this::persist));
+        bench.world.port().submit(new ToyTask(bench.at("n2/x"), "j", this::persist));
         assertTrue(bench.follow("crash n2 during run n2/x j#1 after sync 1"));
         assertFalse(bench.node("n2").up());
         assertEquals(List.of("one", "one"), disk.records());
@@ -108,7 +108,7 @@ class HandlerFaultsTest {
     @Test
     void anExceptionIsThrownAsTheHandlerIsEntered() {
         List<Object> thrown = new ArrayList<>();
-        Letter letter = new Letter(bench.at("n1"), bench.at("n2"), "a", l -> {
+        ToyMessage letter = new ToyMessage(bench.at("n1"), bench.at("n2"), "a", l -> {
             try {
                 bench.world.port().enters();
                 thrown.add("entered");

@@ -13,7 +13,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Node;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ class NodeFaultsTest {
     void aCorruptedMessageKeepsItsTurnInAFairEnd() {
         bench.send("n1", "n2", "before");
         bench.deliverAll();
-        Letter first = bench.send("n1", "n2", "first");
+        ToyMessage first = bench.send("n1", "n2", "first");
         bench.send("n2", "n1", "second");
         assertTrue(bench.follow("corrupt n2 -> n1 second #1 variant 1"));
         assertSame(first, bench.world.fairEnd().oldest());

@@ -16,8 +16,8 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.LenientReplay;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.toy.Bug;
-import dev.heddle.harness.toy.Letter;
 import dev.heddle.harness.toy.Script;
+import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Node;
@@ -34,7 +34,7 @@ class MisbehaviourTest {
 
     private static void sendForEver(Port port, Node node) {
         while (node.up()) {
-            port.send(new Letter(node.endpoint(), node.endpoint(), "again", letter -> {}));
+            port.send(new ToyMessage(node.endpoint(), node.endpoint(), "again", letter -> {}));
         }
     }
 
@@ -61,7 +61,7 @@ class MisbehaviourTest {
         List<List<Event>> asked = new ArrayList<>();
         Coordinator[] coordinator = new Coordinator[1];
         ToyTarget target = ToyTarget.of(1, Bug.NONE).withOnStart((world, node) -> {
-            world.port().send(new Letter(node.endpoint(), node.endpoint(), "on the way", letter -> {}));
+            world.port().send(new ToyMessage(node.endpoint(), node.endpoint(), "on the way", letter -> {}));
             asked.add(coordinator[0].world().history().events());
         });
         coordinator[0] = new Coordinator(target, target.invariants(), FIFO);

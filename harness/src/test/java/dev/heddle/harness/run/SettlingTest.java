@@ -20,11 +20,11 @@ import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.WithFairEnd;
 import dev.heddle.harness.toy.Bug;
-import dev.heddle.harness.toy.Job;
 import dev.heddle.harness.toy.OneLeader;
-import dev.heddle.harness.toy.Owed;
 import dev.heddle.harness.toy.Script;
+import dev.heddle.harness.toy.ToyLiveness;
 import dev.heddle.harness.toy.ToyTarget;
+import dev.heddle.harness.toy.ToyTask;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
@@ -113,7 +113,7 @@ class SettlingTest {
 
     @Test
     void oldestActionRunsFirstAndTimersRunLast() {
-        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(Owed.leader()), """
+        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(ToyLiveness.leader()), """
                 boot n1
                 boot n2
                 boot n3
@@ -129,7 +129,7 @@ class SettlingTest {
 
     @Test
     void timersFireInTheOrderOfVirtualTime() {
-        run(TARGET, List.of(new Owed(cluster -> false)), "boot n1\nboot n2\nboot n3\nsettle 450ms\n");
+        run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\nboot n2\nboot n3\nsettle 450ms\n");
         assertEquals(
                 List.of("fire n1 claim #1", "fire n2 claim #1", "fire n1 claim #2", "fire n3 claim #1",
                         "fire n1 claim #3", "fire n2 claim #2", "fire n1 claim #4"),
@@ -138,7 +138,7 @@ class SettlingTest {
 
     @Test
     void probesRotateOverNodesAndRepeatAfterEachTimer() {
-        run(TARGET, List.of(new Owed(cluster -> false)), "settle 250ms\n");
+        run(TARGET, List.of(new ToyLiveness(cluster -> false)), "settle 250ms\n");
         assertEquals(
                 List.of("boot n1", "boot n2", "boot n3", "command c0 -> n1 put probe 0", "command c0 -> n2 put probe 1",
                         "command c0 -> n3 put probe 2", "fire n1 claim #1", "command c0 -> n1 put probe 3",
@@ -149,13 +149,13 @@ class SettlingTest {
 
     @Test
     void endsAsSoonAsLivenessPropertiesHold() {
-        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(Owed.leader()), "settle 10s\n"));
+        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(ToyLiveness.leader()), "settle 10s\n"));
         assertEquals(1, events().stream().filter(line -> line.startsWith("fire")).count());
     }
 
     @Test
     void unmetLivenessPropertyIsAViolation() {
-        Outcome outcome = run(TARGET, List.of(new Owed(cluster -> false)), "settle 10s\n");
+        Outcome outcome = run(TARGET, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n");
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("it never came", violated.violation().detail());
         assertTrue(violated.owed());
@@ -164,19 +164,21 @@ class SettlingTest {
     @Test
     void livenessIsNotCheckedWithoutAFairEnd() {
         assertEquals(
-                new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(new Owed(cluster -> false)), "boot n1\n"));
+                new Outcome.Passed(Ending.EXHAUSTED),
+                run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\n"));
     }
 
     @Test
     void endlessFairEndIsUndecided() {
         ToyTarget busy = TARGET.withOnStart((world, node) -> again(world.port(), node));
         assertEquals(
-                new Outcome.Passed(Ending.EXHAUSTED), run(busy, List.of(new Owed(cluster -> false)), "settle 10s\n"));
+                new Outcome.Passed(Ending.EXHAUSTED),
+                run(busy, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n"));
         assertTrue(world.deliveries() >= 20_000);
     }
 
     private static void again(Port port, Node node) {
-        port.submit(new Job(node.endpoint(), "again", () -> again(port, node)));
+        port.submit(new ToyTask(node.endpoint(), "again", () -> again(port, node)));
     }
 
     @Test
@@ -184,7 +186,7 @@ class SettlingTest {
         ToyTarget wrong = ToyTarget.of(3, Bug.VOTES_TWICE);
         String lines = Script.TWO_LEADERS.substring(0, Script.TWO_LEADERS.indexOf("deliver n2 -> n1 grant"))
                 + "settle 10s\n";
-        Outcome outcome = run(wrong, List.of(new OneLeader(), new Owed(cluster -> false)), lines);
+        Outcome outcome = run(wrong, List.of(new OneLeader(), new ToyLiveness(cluster -> false)), lines);
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("one-leader", violated.violation().invariant());
         assertFalse(violated.owed());
@@ -193,7 +195,7 @@ class SettlingTest {
     @Test
     void exceptionInALivenessCheckIsBlamedOnTheInvariant() {
         HookError error = assertThrows(
-                HookError.class, () -> run(TARGET, List.of(new Owed(SettlingTest::broken)), "settle 10s\n"));
+                HookError.class, () -> run(TARGET, List.of(new ToyLiveness(SettlingTest::broken)), "settle 10s\n"));
         assertTrue(error.getMessage().startsWith("the invariant owed threw "), error.getMessage());
     }
 
@@ -203,11 +205,11 @@ class SettlingTest {
 
     @Test
     void replayRecomputesTheFairEnd() {
-        run(TARGET, List.of(Owed.leader()), "boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
+        run(TARGET, List.of(ToyLiveness.leader()), "boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
         List<String> first = List.copyOf(trace);
         trace.clear();
         Schedule schedule = Script.schedule("boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
-        try (Replayer replayer = new Replayer(TARGET, List.of(Owed.leader()), schedule.header())) {
+        try (Replayer replayer = new Replayer(TARGET, List.of(ToyLiveness.leader()), schedule.header())) {
             assertEquals(new Outcome.Passed(Ending.EXHAUSTED),
                     replayer.strict(schedule, new TraceWriter(trace::add)).outcome());
             assertEquals(first, trace);

@@ -67,15 +67,15 @@ public final class Bench {
         return node == null ? world.client(name) : world.port().endpoint(node, name);
     }
 
-    public Letter send(String from, String to, String text) {
-        Letter letter = new Letter(at(from), at(to), text, l -> log.add(l.toString()));
+    public ToyMessage send(String from, String to, String text) {
+        ToyMessage letter = new ToyMessage(at(from), at(to), text, l -> log.add(l.toString()));
         world.port().send(letter);
         return letter;
     }
 
     /** Sends a message with the given handler. */
-    public Letter send(String from, String to, String text, Runnable handler) {
-        Letter letter = new Letter(at(from), at(to), text, l -> {
+    public ToyMessage send(String from, String to, String text, Runnable handler) {
+        ToyMessage letter = new ToyMessage(at(from), at(to), text, l -> {
             world.port().enters();
             handler.run();
         });
@@ -98,20 +98,20 @@ public final class Bench {
         return events.get(events.size() - 1).line();
     }
 
-    public Letter sendLossless(String from, String to, String text) {
-        Letter letter = Letter.lossless(at(from), at(to), text, l -> log.add(l.toString()));
+    public ToyMessage sendLossless(String from, String to, String text) {
+        ToyMessage letter = ToyMessage.lossless(at(from), at(to), text, l -> log.add(l.toString()));
         world.port().send(letter);
         return letter;
     }
 
-    public Alarm arm(String owner, String name, long dueNanos) {
-        Alarm alarm = new Alarm(at(owner), dueNanos, name, () -> log.add(owner + " " + name));
+    public ToyTimer arm(String owner, String name, long dueNanos) {
+        ToyTimer alarm = new ToyTimer(at(owner), dueNanos, name, () -> log.add(owner + " " + name));
         world.port().arm(alarm);
         return alarm;
     }
 
-    public Job submit(String owner, String name) {
-        Job job = new Job(at(owner), name, () -> log.add(owner + " " + name));
+    public ToyTask submit(String owner, String name) {
+        ToyTask job = new ToyTask(at(owner), name, () -> log.add(owner + " " + name));
         world.port().submit(job);
         return job;
     }
@@ -177,7 +177,7 @@ public final class Bench {
 
         @Override
         public Message command(Endpoint client, Node node, String text, int operation) {
-            return new Letter(client, node.endpoint(), text, l -> log.add(l.toString()));
+            return new ToyMessage(client, node.endpoint(), text, l -> log.add(l.toString()));
         }
 
         @Override

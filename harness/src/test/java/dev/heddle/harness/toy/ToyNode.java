@@ -83,7 +83,7 @@ final class ToyNode implements NodeView {
 
     private void armClaim() {
         long due = port.nowNanos() + CLAIM_NANOS * (node.index() + 1);
-        port.arm(new Alarm(node.endpoint(), due, "claim", () -> handle(this::claim)));
+        port.arm(new ToyTimer(node.endpoint(), due, "claim", () -> handle(this::claim)));
     }
 
     private void claim() {
@@ -109,11 +109,11 @@ final class ToyNode implements NodeView {
         }
     }
 
-    void receive(Letter letter) {
+    void receive(ToyMessage letter) {
         handle(() -> open(letter));
     }
 
-    private void open(Letter letter) {
+    private void open(ToyMessage letter) {
         String text = letter.text();
         if (letter.to() == log) {
             write(letter);
@@ -137,23 +137,23 @@ final class ToyNode implements NodeView {
     private void granted(String voter) {
         votes.add(voter);
         if (!leader && votes.size() > world.size() / 2) {
-            port.submit(new Job(node.endpoint(), "lead", () -> handle(() -> leader = true)));
+            port.submit(new ToyTask(node.endpoint(), "lead", () -> handle(() -> leader = true)));
         }
     }
 
-    private void command(Letter letter) {
+    private void command(ToyMessage letter) {
         String text = letter.text();
         if (text.equals("boom")) {
             port.failed(new Failure(node.index(), node.name(), new IllegalStateException("boom")));
         } else if (leader) {
-            port.send(new Letter(
+            port.send(new ToyMessage(
                     port.running(), log, letter.from().name() + " " + text, letter.about(), system::receive));
         } else {
             port.respond(new Response(node.endpoint(), letter.from(), letter.about(), "no leader: " + text));
         }
     }
 
-    private void write(Letter letter) {
+    private void write(ToyMessage letter) {
         String clientAndText = letter.text();
         int space = clientAndText.indexOf(' ');
         notes++;
@@ -164,7 +164,7 @@ final class ToyNode implements NodeView {
     }
 
     private void tell(Endpoint to, String text) {
-        port.send(new Letter(port.running(), to, text, system::receive));
+        port.send(new ToyMessage(port.running(), to, text, system::receive));
     }
 
     boolean leads() {

@@ -29,10 +29,10 @@ final class ToySystem implements TargetSystem {
 
     @Override
     public Message command(Endpoint client, Node node, String text, int operation) {
-        return new Letter(client, node.endpoint(), text, this::receive);
+        return new ToyMessage(client, node.endpoint(), text, this::receive);
     }
 
-    void receive(Letter letter) {
+    void receive(ToyMessage letter) {
         ((ToyNode) letter.to().node().handle()).receive(letter);
     }
 

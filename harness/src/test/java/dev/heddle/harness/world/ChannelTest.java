@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,9 +26,9 @@ class ChannelTest {
         for (int i = 0; i < 5000; i++) {
             int kind = rng.nextInt(100);
             if (kind < 52 || model.isEmpty()) {
-                Letter letter = rng.chance(0.1)
-                        ? Letter.lossless(from, to, "m" + i, l -> {})
-                        : new Letter(from, to, "m" + i, l -> {});
+                ToyMessage letter = rng.chance(0.1)
+                        ? ToyMessage.lossless(from, to, "m" + i, l -> {})
+                        : new ToyMessage(from, to, "m" + i, l -> {});
                 channel.add(letter);
                 model.add(letter);
             } else if (kind < 99) {
@@ -57,8 +57,8 @@ class ChannelTest {
         Channel unordered = new Channel(from, to, false);
         assertEquals(0, ordered.choices());
         for (int i = 0; i < 3; i++) {
-            ordered.add(new Letter(from, to, "a", l -> {}));
-            unordered.add(new Letter(from, to, "a", l -> {}));
+            ordered.add(new ToyMessage(from, to, "a", l -> {}));
+            unordered.add(new ToyMessage(from, to, "a", l -> {}));
         }
         assertEquals(1, ordered.choices());
         assertEquals(3, unordered.choices());

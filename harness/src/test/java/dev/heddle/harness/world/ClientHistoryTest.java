@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +58,7 @@ class ClientHistoryTest {
     void duplicatesCreateNoAdditionalOperations() {
         command("c1", "n1", "a");
         bench.duplicate(pending("c1", "n1"));
-        Letter between = bench.send("n1", "n2", "m");
+        ToyMessage between = bench.send("n1", "n2", "m");
         bench.duplicate(between);
         assertEquals(List.of(new Invoked(0, "c1", 0, "a"), new Invoked(0, "c1", 0, "a")), world.clients());
         assertEquals(0, world.channel("c1", "n1").get(1).operation());
@@ -87,7 +87,7 @@ class ClientHistoryTest {
 
         @Override
         public Message command(Endpoint client, Node node, String text, int operation) {
-            return new Letter(client, node.endpoint(), text, letter -> {});
+            return new ToyMessage(client, node.endpoint(), text, letter -> {});
         }
 
         @Override

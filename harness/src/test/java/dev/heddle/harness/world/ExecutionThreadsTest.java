@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,7 +19,7 @@ class ExecutionThreadsTest {
     private final List<Thread> threads = new ArrayList<>();
 
     /** Returns a message to n1 whose handler sleeps for a second. */
-    private Letter nap() {
+    private ToyMessage nap() {
         return bench.send("n2", "n1", "nap", () -> {
             bench.log.add("sleeps");
             try {
@@ -47,7 +47,7 @@ class ExecutionThreadsTest {
     @Test
     void othersGoOnInAnotherThreadUntilTheHandlerWakesUp() {
         Thread own = Thread.currentThread();
-        Letter nap = nap();
+        ToyMessage nap = nap();
         run(() -> bench.apply(nap),
                 () -> assertSame(Thread.currentThread(), ExecutionThreads.runningFor(own)),
                 () -> bench.send("n2", "n1", "waits"),
@@ -91,14 +91,14 @@ class ExecutionThreadsTest {
 
     @Test
     void aCrashEndsTheHandler() {
-        Letter nap = nap();
+        ToyMessage nap = nap();
         run(() -> bench.apply(nap), () -> bench.crash("n1"), () -> bench.recover("n1"));
         assertEquals(List.of("sleeps", "over", "stop n1", "start n1 2"), bench.log);
     }
 
     @Test
     void theEndOfTheExecutionEndsTheHandler() {
-        Letter nap = nap();
+        ToyMessage nap = nap();
         run(() -> bench.apply(nap));
         assertEquals(List.of("sleeps", "over"), bench.log);
         assertTrue(bench.node("n1").up());
@@ -106,7 +106,7 @@ class ExecutionThreadsTest {
 
     @Test
     void anExceptionInAnotherThreadReachesTheCaller() {
-        Letter nap = nap();
+        ToyMessage nap = nap();
         Runnable failing = () -> {
             throw new IllegalStateException("expected");
         };

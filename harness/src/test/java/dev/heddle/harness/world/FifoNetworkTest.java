@@ -10,7 +10,7 @@ import dev.heddle.harness.fault.Reset;
 import dev.heddle.harness.fault.Sever;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -185,7 +185,7 @@ class FifoNetworkTest {
 
     @Test
     void onlyMessagesBetweenNodesAreExposedToFaults() {
-        Letter between = bench.send("n1", "n2", "a");
+        ToyMessage between = bench.send("n1", "n2", "a");
         assertTrue(between.exposed());
         assertFalse(bench.send("n1", "n1/x", "b").exposed());
         assertFalse(bench.sendLossless("n1", "n3", "c").exposed());

@@ -11,9 +11,9 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Job;
-import dev.heddle.harness.toy.Letter;
 import dev.heddle.harness.toy.Script;
+import dev.heddle.harness.toy.ToyMessage;
+import dev.heddle.harness.toy.ToyTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,8 +25,8 @@ class HistoryTest {
     @Test
     void everyActionHasItsEvent() {
         Bench bench = Bench.up(3, NetworkKind.UDP);
-        Letter a = bench.send("n1", "n2", "a");
-        Letter b = bench.send("n1", "n2", "a");
+        ToyMessage a = bench.send("n1", "n2", "a");
+        ToyMessage b = bench.send("n1", "n2", "a");
         bench.duplicate(b);
         bench.drop(a);
         bench.apply(b);
@@ -177,8 +177,8 @@ class HistoryTest {
     void truncatedTextsRemainDistinct() {
         Bench bench = Bench.up(1, NetworkKind.FIFO);
         String text = "x".repeat(200_000) + "a";
-        Job one = bench.submit("n1", text);
-        Job two = bench.submit("n1", "x".repeat(200_000) + "b");
+        ToyTask one = bench.submit("n1", text);
+        ToyTask two = bench.submit("n1", "x".repeat(200_000) + "b");
         assertTrue(one.text().length() < Pending.MAX_TEXT + 100);
         assertTrue(one.text().endsWith("…{length=200001 hash=" + Integer.toHexString(text.hashCode()) + "}"));
         assertTrue(!one.text().equals(two.text()));

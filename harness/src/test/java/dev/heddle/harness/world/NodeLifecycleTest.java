@@ -17,7 +17,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,8 +124,8 @@ class NodeLifecycleTest {
     @Test
     void theRunningActorIsTheOneThatReceives() {
         bench.boot();
-        Letter[] seen = new Letter[1];
-        Letter letter = new Letter(bench.at("n1"), bench.at("n2/x"), "a", l -> {
+        ToyMessage[] seen = new ToyMessage[1];
+        ToyMessage letter = new ToyMessage(bench.at("n1"), bench.at("n2/x"), "a", l -> {
             assertSame(bench.at("n2/x"), world.port().running());
             assertSame(bench.node("n2").random(), world.port().random());
             seen[0] = l;
@@ -141,7 +141,7 @@ class NodeLifecycleTest {
         bench.boot();
         Failure one = new Failure(0, "n1", new IllegalStateException("one"));
         UncontrolledBehavior first = new UncontrolledBehavior("first", "", new Throwable());
-        Letter letter = new Letter(bench.at("n1"), bench.at("n2"), "a", l -> {
+        ToyMessage letter = new ToyMessage(bench.at("n1"), bench.at("n2"), "a", l -> {
             world.port().failed(one);
             world.port().failed(new Failure(1, "n2", new IllegalStateException("two")));
             world.port().uncontrolled(first);
@@ -231,7 +231,7 @@ class NodeLifecycleTest {
     @Test
     void actionCannotBeRegisteredTwice() {
         bench.boot();
-        Letter letter = bench.send("n1", "n2", "a");
+        ToyMessage letter = bench.send("n1", "n2", "a");
         String message =
                 assertThrows(IllegalStateException.class, () -> world.port().send(letter)).getMessage();
         assertTrue(message.contains("'a'"), message);

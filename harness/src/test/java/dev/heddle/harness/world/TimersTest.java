@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.toy.Alarm;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.toy.ToyTimer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +23,8 @@ class TimersTest {
     @Test
     void anyTimerMayFireAtAnyMomentAndTimeNeverGoesBack() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
-        Alarm late = bench.arm("n1", "late", START + 500);
-        Alarm early = bench.arm("n2", "early", START + 100);
+        ToyTimer late = bench.arm("n1", "late", START + 500);
+        ToyTimer early = bench.arm("n2", "early", START + 100);
         assertEquals(2, bench.world.timerCount());
         bench.apply(late);
         assertEquals(START + 500, bench.world.nowNanos());
@@ -50,7 +50,7 @@ class TimersTest {
     @Test
     void orderedTimingEnablesOnlyTheNodeWithTheEarliestTimer() {
         Bench bench = bench(Timing.ORDERED);
-        Alarm first = bench.arm("n1", "a", START + 100);
+        ToyTimer first = bench.arm("n1", "a", START + 100);
         bench.arm("n2", "b", START + 200);
         assertEquals(List.of(first), bench.world.timersOf("n1"));
         assertEquals(List.of(), bench.world.timersOf("n2"));
@@ -59,7 +59,7 @@ class TimersTest {
     @Test
     void aCancelledTimerIsGone() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
-        Alarm alarm = bench.arm("n1", "a", START);
+        ToyTimer alarm = bench.arm("n1", "a", START);
         assertTrue(alarm.armed());
         assertTrue(bench.world.port().cancel(alarm));
         assertFalse(alarm.armed());
@@ -70,7 +70,7 @@ class TimersTest {
     @Test
     void aTimerThatFiredCannotBeCancelled() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
-        Alarm alarm = bench.arm("n1", "a", START);
+        ToyTimer alarm = bench.arm("n1", "a", START);
         bench.apply(alarm);
         assertFalse(bench.world.port().cancel(alarm));
     }
@@ -80,8 +80,8 @@ class TimersTest {
         for (NetworkKind network : NetworkKind.values()) {
             Bench bench = Bench.up(2, network);
             bench.send("n2", "n1", "before");
-            Alarm alarm = bench.arm("n1", "t", START + 100);
-            Alarm other = bench.arm("n1", "other", START);
+            ToyTimer alarm = bench.arm("n1", "t", START + 100);
+            ToyTimer other = bench.arm("n1", "other", START);
             assertTrue(bench.follow("expire n1 t #1"));
             assertEquals(START + 100, bench.world.nowNanos());
             assertFalse(bench.world.port().cancel(alarm));
@@ -103,7 +103,7 @@ class TimersTest {
     void selfMessageArrivesBeforeATimerArmedLater() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
         bench.send("n1", "n1", "own");
-        Alarm alarm = bench.arm("n1", "t", START);
+        ToyTimer alarm = bench.arm("n1", "t", START);
         bench.send("n1", "n1", "later");
         assertFalse(alarm.mayFire());
         assertEquals(null, Match.EARLIEST.find(alarm.toEvent(), bench.world));
@@ -129,9 +129,9 @@ class TimersTest {
     @Test
     void aCrashRemovesTheTimersOfTheNodeAndItsChildren() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
-        Alarm own = bench.arm("n1", "a", START);
+        ToyTimer own = bench.arm("n1", "a", START);
         bench.arm("n1/x", "b", START);
-        Alarm others = bench.arm("n2", "c", START);
+        ToyTimer others = bench.arm("n2", "c", START);
         bench.crash("n1");
         bench.arm("n1", "mute", START);
         assertEquals(List.of(others), bench.world.timersOf("n2"));
@@ -142,7 +142,7 @@ class TimersTest {
     @Test
     void timerSetStaysConsistentAfterRemovals() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
-        List<Alarm> alarms = new java.util.ArrayList<>();
+        List<ToyTimer> alarms = new java.util.ArrayList<>();
         for (int i = 0; i < 100; i++) {
             alarms.add(bench.arm("n1", "t" + i, START + i));
         }

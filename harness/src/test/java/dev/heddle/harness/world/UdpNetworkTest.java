@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.fault.Reset;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.toy.Letter;
+import dev.heddle.harness.toy.ToyMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class UdpNetworkTest {
     void anyMessageMayBeNext() {
         bench.send("n1", "n2", "a");
         bench.send("n1", "n2", "b");
-        Letter last = bench.send("n1", "n2", "c");
+        ToyMessage last = bench.send("n1", "n2", "c");
         assertEquals(List.of("n1 -> n2 a", "n1 -> n2 b", "n1 -> n2 c"), bench.deliverable());
         bench.apply(last);
         assertEquals(List.of("n1 -> n2 a", "n1 -> n2 b"), bench.deliverable());
@@ -33,7 +33,7 @@ class UdpNetworkTest {
 
     @Test
     void aDroppedMessageIsGone() {
-        Letter lost = bench.send("n1", "n2", "a");
+        ToyMessage lost = bench.send("n1", "n2", "a");
         bench.send("n1", "n2", "b");
         bench.drop(lost);
         assertEquals(List.of("n1 -> n2 b"), bench.deliverable());
@@ -43,7 +43,7 @@ class UdpNetworkTest {
 
     @Test
     void aDuplicateIsTheNextOccurrence() {
-        Letter original = bench.send("n1", "n2", "a");
+        ToyMessage original = bench.send("n1", "n2", "a");
         bench.duplicate(original);
         assertEquals(List.of("n1 -> n2 a", "n1 -> n2 a"), bench.deliverable());
         assertEquals(1, bench.world.channel(0).get(0).occurrence());
@@ -52,7 +52,7 @@ class UdpNetworkTest {
 
     @Test
     void messagesFromACrashedNodeCanBeDuplicated() {
-        Letter original = bench.send("n1", "n2", "a");
+        ToyMessage original = bench.send("n1", "n2", "a");
         bench.crash("n1");
         bench.duplicate(original);
         assertEquals(List.of("n1 -> n2 a", "n1 -> n2 a"), bench.deliverable());

@@ -4,11 +4,11 @@ import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Task;
 
 /** A task with a name and a body. */
-public final class Job extends Task {
+public final class ToyTask extends Task {
     private final String name;
     private final Runnable body;
 
-    public Job(Endpoint owner, String name, Runnable body) {
+    public ToyTask(Endpoint owner, String name, Runnable body) {
         super(owner);
         this.name = name;
         this.body = body;

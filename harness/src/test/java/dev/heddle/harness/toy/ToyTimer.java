@@ -4,11 +4,11 @@ import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Timer;
 
 /** A timer with a name and a body. */
-public final class Alarm extends Timer {
+public final class ToyTimer extends Timer {
     private final String name;
     private final Runnable body;
 
-    public Alarm(Endpoint owner, long deadlineNanos, String name, Runnable body) {
+    public ToyTimer(Endpoint owner, long deadlineNanos, String name, Runnable body) {
         super(owner, deadlineNanos);
         this.name = name;
         this.body = body;

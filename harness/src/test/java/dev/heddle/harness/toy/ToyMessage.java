@@ -8,23 +8,23 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A message that is a string. */
-public final class Letter extends Message {
+public final class ToyMessage extends Message {
     private final String text;
     private final boolean lossless;
     /** The client operation on whose behalf a node sent this message. */
     private final int behalf;
-    private final Consumer<Letter> receiver;
+    private final Consumer<ToyMessage> receiver;
 
-    public Letter(Endpoint from, Endpoint to, String text, Consumer<Letter> receiver) {
+    public ToyMessage(Endpoint from, Endpoint to, String text, Consumer<ToyMessage> receiver) {
         this(from, to, text, Response.NO_OPERATION, receiver);
     }
 
-    Letter(Endpoint from, Endpoint to, String text, int behalf, Consumer<Letter> receiver) {
+    ToyMessage(Endpoint from, Endpoint to, String text, int behalf, Consumer<ToyMessage> receiver) {
         this(from, to, text, false, behalf, receiver);
     }
 
-    private Letter(
-            Endpoint from, Endpoint to, String text, boolean lossless, int behalf, Consumer<Letter> receiver) {
+    private ToyMessage(
+            Endpoint from, Endpoint to, String text, boolean lossless, int behalf, Consumer<ToyMessage> receiver) {
         super(from, to);
         this.text = text;
         this.lossless = lossless;
@@ -33,8 +33,8 @@ public final class Letter extends Message {
     }
 
     /** Returns a message that the network cannot lose. */
-    public static Letter lossless(Endpoint from, Endpoint to, String text, Consumer<Letter> receiver) {
-        return new Letter(from, to, text, true, Response.NO_OPERATION, receiver);
+    public static ToyMessage lossless(Endpoint from, Endpoint to, String text, Consumer<ToyMessage> receiver) {
+        return new ToyMessage(from, to, text, true, Response.NO_OPERATION, receiver);
     }
 
     /** Returns the client operation that this message starts or was sent on behalf of. */
@@ -43,14 +43,14 @@ public final class Letter extends Message {
     }
 
     @Override
-    protected Letter copy() {
-        return new Letter(from(), to(), text, lossless, behalf, receiver);
+    protected ToyMessage copy() {
+        return new ToyMessage(from(), to(), text, lossless, behalf, receiver);
     }
 
     /** Corrupts the message by appending a marker. */
     @Override
-    protected List<Letter> variants() {
-        return Stream.of("!", "?").map(mark -> new Letter(from(), to(), text + mark, lossless, behalf, receiver))
+    protected List<ToyMessage> variants() {
+        return Stream.of("!", "?").map(mark -> new ToyMessage(from(), to(), text + mark, lossless, behalf, receiver))
                 .toList();
     }
 

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 /**
  * A liveness property that must hold after a fair end.
  *
- * @param come tests whether the property holds
+ * @param holds tests whether the property holds
  */
-public record Owed(Predicate<Cluster> come) implements Invariant {
+public record ToyLiveness(Predicate<Cluster> holds) implements Invariant {
     /** Returns the property that some node is leader. */
-    public static Owed leader() {
-        return new Owed(cluster -> {
+    public static ToyLiveness leader() {
+        return new ToyLiveness(cluster -> {
             for (int node = 0; node < cluster.size(); node++) {
                 if (cluster.view(node) instanceof ToyNode toy && toy.leads()) {
                     return true;
@@ -40,7 +40,7 @@ public record Owed(Predicate<Cluster> come) implements Invariant {
 
             @Override
             public boolean awaits(Cluster cluster) {
-                return !come.test(cluster);
+                return !holds.test(cluster);
             }
 
             @Override
