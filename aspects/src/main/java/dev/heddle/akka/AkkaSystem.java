@@ -161,7 +161,7 @@ final class AkkaSystem extends ScenarioSystem {
     }
 
     @Override
-    public boolean hasNoLiveActors(Node node) {
+    public boolean terminated(Node node) {
         CellState top = registry.slot(node).top();
         return top == null || top.cell.isTerminated();
     }

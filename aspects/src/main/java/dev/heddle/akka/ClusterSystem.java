@@ -146,7 +146,7 @@ final class ClusterSystem extends ScenarioSystem {
     }
 
     @Override
-    public boolean hasNoLiveActors(Node node) {
+    public boolean terminated(Node node) {
         ActorSystem system = of(node).system();
         return system == null || system.whenTerminated().isCompleted();
     }

@@ -90,7 +90,7 @@ public final class FairEndStrategy implements Strategy {
     private Action start(World world) {
         while (started < world.size()) {
             Node node = world.nodes().get(started);
-            if (world.hasNoLiveActors(node)) {
+            if (world.terminated(node)) {
                 return new Crash(node.name());
             }
             started++;

@@ -100,12 +100,12 @@ final class RandomStrategy implements Strategy {
             busy |= possible && !moves[i].fault();
         }
         if (!busy) {
-            stopFaults();
+            disableIdleMoves();
         }
     }
 
     /** Disables the {@linkplain Move#idle idle} moves for this step. */
-    private void stopFaults() {
+    private void disableIdleMoves() {
         for (int i = 0; i < moves.length; i++) {
             if (moves[i].move().idle()) {
                 chances[i] = 0;

@@ -50,7 +50,7 @@ public interface TargetSystem extends AutoCloseable {
     }
 
     /** Returns true if the top-level actor of a node that is up has stopped. */
-    default boolean hasNoLiveActors(Node node) {
+    default boolean terminated(Node node) {
         return false;
     }
 

@@ -183,8 +183,8 @@ public final class World implements Cluster {
     }
 
     /** Returns true if a node is up but its top-level actor has stopped. */
-    public boolean hasNoLiveActors(Node node) {
-        return node.up() && system.hasNoLiveActors(node);
+    public boolean terminated(Node node) {
+        return node.up() && system.terminated(node);
     }
 
     public Network network() {
