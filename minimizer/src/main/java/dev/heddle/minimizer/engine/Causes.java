@@ -35,7 +35,7 @@ final class Causes implements StepListener {
 
     /** Returns the causal relations of the given events, a prefix of the last execution. */
     List<Step> steps(World world, List<Event> events) {
-        List<Pending> created = world.history().born();
+        List<Pending> created = world.history().created();
         Map<Event, Integer> creators = new HashMap<>();
         List<Step> result = new ArrayList<>(events.size());
         int before = 0;

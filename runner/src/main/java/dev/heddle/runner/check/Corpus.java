@@ -35,7 +35,7 @@ record Corpus(Path folder, ScenarioName scenario) {
 
     private boolean isOurs(Path file) {
         try {
-            List<String> targets = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).lines()
+            List<String> targets = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines()
                     .takeWhile(line -> !line.isEmpty())
                     .filter(line -> line.startsWith("target:"))
                     .map(line -> line.substring("target:".length()).strip())

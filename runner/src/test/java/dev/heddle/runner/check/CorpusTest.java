@@ -20,4 +20,10 @@ class CorpusTest {
         assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "")).schedules());
         assertEquals(List.of(plain), new Corpus(folder, new ScenarioName("Shop", "buys")).schedules());
     }
+
+    @Test
+    void findsTheSchedulesOfAScenarioWithANonAsciiName(@TempDir Path corpus) throws IOException {
+        Path file = Files.writeString(corpus.resolve("a.schedule"), "heddle-schedule 2\ntarget: Shop#zählt\n");
+        assertEquals(List.of(file), new Corpus(corpus, new ScenarioName("Shop", "zählt")).schedules());
+    }
 }
