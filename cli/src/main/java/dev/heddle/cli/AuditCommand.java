@@ -72,7 +72,7 @@ final class AuditCommand extends Subcommand {
         Schedule schedule = ScheduleFile.orTarget(
                 environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
         Header asked = search.checks()
-                .in(schedule == null ? configuration.header(subject, search.seed()) : schedule.header());
+                .in(schedule == null ? configuration.header(subject, search.seed()) : configuration.header(schedule));
         if (schedule == null) {
             output().seed(asked.seed(), search.seedGiven());
         }

@@ -64,7 +64,7 @@ final class DebugCommand extends Subcommand {
         }
         Schedule schedule = ScheduleFile.orTarget(
                 environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
-        Header given = schedule == null ? configuration.header(subject, seed) : schedule.header();
+        Header given = schedule == null ? configuration.header(subject, seed) : configuration.header(schedule);
         Header asked = invariants.names().isEmpty()
                 ? given
                 : given.withChecks(new Checks(invariants.names(), given.checks().every()));

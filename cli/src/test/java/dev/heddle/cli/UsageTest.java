@@ -105,6 +105,7 @@ class UsageTest {
         "audit toy --executions 1 --record /  | the recording '/' cannot be written (it is a folder)",
         "audit /no/such.schedule              | there is no file",
         "audit toy --executions 0             | --executions must be at least 1",
+        "audit ../examples/raft/yardsticks/raft-45.schedule --bug none | --bug has no effect on a schedule",
         "list toi                             | unknown target 'toi'; did you mean toy?",
     })
     void badInputIsRejected(String commandLine, String message) {

@@ -2,6 +2,7 @@ package dev.heddle.cli.option;
 
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.Nearest;
@@ -13,13 +14,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that configure a target. */
 public final class TargetOptions {
     private static final String NO_BUG = "none";
     public static final int DEFAULT_NODES = 4;
     private static final int MAX_NODES = 1000;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private ClassPathOption classPath;
@@ -79,6 +86,17 @@ public final class TargetOptions {
         }
         return new Header(
                 target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), "");
+    }
+
+    /** Returns the header of a schedule. Rejects the options that would have configured its target. */
+    public Header header(Schedule schedule) {
+        for (OptionSpec option : spec.options()) {
+            if (!option.originalStringValues().isEmpty() && !option.longestName().equals("--classpath")) {
+                throw new UsageException(option.longestName() + " has no effect on a schedule; remove the option, or"
+                        + " edit the schedule's header");
+            }
+        }
+        return schedule.header();
     }
 
     public boolean nodesGiven() {
