@@ -109,6 +109,10 @@ public final class ScenarioTargets implements TargetFactory {
     }
 
     private Scenario define(Setup setup) {
+        // Libraries find their configuration and services through the context class loader.
+        Thread thread = Thread.currentThread();
+        ClassLoader outer = thread.getContextClassLoader();
+        thread.setContextClassLoader(type.getClassLoader());
         try {
             Object instance = Modifier.isStatic(method.getModifiers()) ? null : newInstance();
             Object[] arguments = Stream.of(method.getParameterTypes())
@@ -122,6 +126,8 @@ public final class ScenarioTargets implements TargetFactory {
             throw refusal(name, e.getCause());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
+        } finally {
+            thread.setContextClassLoader(outer);
         }
     }
 
