@@ -50,7 +50,7 @@ public final class KnownBugs {
         for (KnownBug bug : all) {
             String affected = search.inAffected(bug);
             String sound = search.inSound(bug);
-            allRight &= affected.startsWith("found") && !sound.startsWith("found");
+            allRight &= affected.startsWith("found") && (bug.sound() == null || sound.startsWith("silent"));
             System.out.printf("%-12s %-20s %-42s %s%n", bug.report(), bug.scenario(),
                     bug.affected() + ": " + affected, bug.sound() == null ? "none" : bug.sound() + ": " + sound);
         }
