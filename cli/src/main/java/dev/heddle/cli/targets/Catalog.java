@@ -2,6 +2,7 @@ package dev.heddle.cli.targets;
 
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.loading.BundledJars;
+import dev.heddle.loading.LoadingException;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
@@ -54,7 +55,7 @@ public final class Catalog {
     public TargetSource open(String name, List<Path> classPath) {
         if (name.equals(CLUSTER)) {
             return new ScenarioSource("dev.heddle.api.EmptyCluster",
-                    classPath.isEmpty() ? BundledJars.unpack("META-INF/heddle/cluster") : classPath);
+                    classPath.isEmpty() ? bundledCluster() : classPath);
         }
         if (bundled.containsKey(name)) {
             if (!classPath.isEmpty()) {
@@ -85,6 +86,14 @@ public final class Catalog {
             return ScenarioSource.factory(Class.forName(ScenarioSource.SCENARIO_TARGETS), Class.forName(scenario), "");
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("the distribution lacks " + e.getMessage(), e);
+        }
+    }
+
+    private static List<Path> bundledCluster() {
+        try {
+            return BundledJars.unpack("META-INF/heddle/cluster");
+        } catch (LoadingException e) {
+            throw new UsageException(e.getMessage(), e);
         }
     }
 }
