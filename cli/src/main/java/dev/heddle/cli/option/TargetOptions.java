@@ -91,7 +91,7 @@ public final class TargetOptions {
     /** Returns the header of a schedule. Rejects the options that would have configured its target. */
     public Header header(Schedule schedule) {
         for (OptionSpec option : spec.options()) {
-            if (!option.originalStringValues().isEmpty() && !option.longestName().equals("--classpath")) {
+            if (!option.originalStringValues().isEmpty() && !option.longestName().startsWith("--classpath")) {
                 throw new UsageException(option.longestName() + " has no effect on a schedule; remove the option, or"
                         + " edit the schedule's header");
             }
