@@ -101,7 +101,7 @@ final class JoinPoints {
             "java/util/Timer",
             "java/util/concurrent/");
 
-    /** Classes of those packages that have nothing to do with threads, clocks or waiting. */
+    /** Classes in the packages listed above that need no advice: they do not involve threads, clocks or waiting. */
     private static final Set<String> HARMLESS = Set.of(
             "java/time/Duration",
             "java/util/concurrent/Callable",

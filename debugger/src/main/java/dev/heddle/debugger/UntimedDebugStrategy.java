@@ -27,7 +27,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
 
     /**
      * @param fuzzer the strategy that chooses after the exact events, or null
-     * @param fuzzSteps the maximal number of its choices
+     * @param fuzzSteps the maximum number of steps that it chooses
      */
     UntimedDebugStrategy(List<Event> exact, Strategy fuzzer, int fuzzSteps, List<Event> rest) {
         this.exact = exact;

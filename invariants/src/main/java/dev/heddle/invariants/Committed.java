@@ -4,8 +4,8 @@ import java.util.Objects;
 
 /**
  * The entries that were committed at any time of one execution, including the last entries of snapshots. Each is stored
- * with the first node seen to have committed it and that node's term. The progress of the comparison is also stored for
- * each node. A crash does not reset it, because entries that agreed once agree forever.
+ * with the first node seen to have committed it and that node's term. This class also tracks how far each node's log
+ * has been checked. A crash does not reset that, because entries that agreed once agree forever.
  *
  * <p>There may be gaps: a server that starts from a snapshot never shows the entries below it.
  */

@@ -33,7 +33,7 @@ public final class Size {
 
     private Size() {}
 
-    /** Returns the number of deliveries and externals together; a boot is both. */
+    /** Returns the number of deliveries plus the number of external events; a boot counts as one of each. */
     public static int total(Execution execution) {
         return total(execution.events()) + total(execution.fairEndEvents());
     }

@@ -16,7 +16,7 @@ public final class UnreliableException extends RuntimeException {
         this.absent = absent;
     }
 
-    /** Returns the exception for a violation that never occurs. */
+    /** Returns the exception for a schedule whose replays do not show the expected violation. */
     static UnreliableException absent(String message) {
         return new UnreliableException(message, true);
     }

@@ -16,7 +16,7 @@ public record Membership(List<String> servers, List<String> next) implements Log
         servers = List.copyOf(servers);
         next = List.copyOf(next);
         if (servers.isEmpty()) {
-            throw new IllegalArgumentException("a cluster has at least one server");
+            throw new IllegalArgumentException("a cluster must have at least one server");
         }
     }
 

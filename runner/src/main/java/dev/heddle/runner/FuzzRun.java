@@ -62,7 +62,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         List<SavedFind> finds = verified(watch.finds.save(own.finds()));
         finds.forEach(context.listener()::found);
         finds = minimized(finds);
-        // Other processes may have begun earlier.
+        // Add the head start of any process that began this campaign earlier.
         long nanosToFind = (watch.nanosToFind > 0 ? watch.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,

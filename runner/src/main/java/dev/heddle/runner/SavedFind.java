@@ -43,7 +43,7 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
         return uncontrolled() != null ? uncontrolled().what() : verification.rejection();
     }
 
-    /** Returns the exit code of a run that this find decides. */
+    /** Returns the run's exit code if this is the primary find. */
     public int exit() {
         if (error() != null) {
             return ExitCode.USAGE;

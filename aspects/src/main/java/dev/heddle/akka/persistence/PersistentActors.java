@@ -46,8 +46,8 @@ public final class PersistentActors {
     }
 
     /**
-     * Returns the number of stored events or versions in an actor's state, or -1 if there is none or another change is
-     * being stored.
+     * Returns the sequence number or revision of an actor's state, or -1 if the actor is not persistent, is recovering
+     * or is storing a change.
      *
      * @param behavior the actor's behavior, or the actor itself if it is not typed
      */

@@ -25,7 +25,7 @@ record CoverageSections(CoverageReport report) {
         List<Section> sections = new ArrayList<>();
         sections.add(chart());
         sections.add(new Section.Table("Coverage by number of executions",
-                List.of("executions", "kinds of message", "kind and mode", "changes of mode"),
+                List.of("executions", "kinds of message", "pairs of kind and mode", "changes of mode"),
                 decades.stream().map(CoverageSections::row).toList()));
         sections.add(byMode("Messages by mode of the receiving node", coverage.messages(), coverage.modes()));
         sections.add(byMode("Timers and tasks by mode of their node", coverage.timers(), coverage.modes()));

@@ -22,7 +22,7 @@ public final class JsonParts {
         return new Json().put("outcome", outcome).put("exit", exit).put("message", message);
     }
 
-    /** Returns the member {@code violation}; null for null. */
+    /** Returns the member {@code violation}, or null if the argument is null. */
     public static Json violation(Violation violation) {
         return violation == null
                 ? null
@@ -33,7 +33,7 @@ public final class JsonParts {
                         .put("headline", violation.headline());
     }
 
-    /** Returns the member {@code rejected}; null for null. */
+    /** Returns the member {@code rejected}, or null if the argument is null. */
     public static Json rejected(UncontrolledBehavior behavior) {
         return behavior == null ? null : rejected(behavior.what(), behavior.remedy(), behavior.stack());
     }

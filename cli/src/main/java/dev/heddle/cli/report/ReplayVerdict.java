@@ -113,7 +113,7 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
                 .put("text", source.text(event));
     }
 
-    /** Returns the text about a schedule that has a {@link #result}. */
+    /** Returns the lines to print. Requires a non-null {@link #result}. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(file + ": " + message + figures());

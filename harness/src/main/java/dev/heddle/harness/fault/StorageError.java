@@ -56,7 +56,7 @@ public record StorageError(String node, DiskError error) implements NodeAction {
             case READ -> "the next read from the disk of " + node + " will fail";
             case WRITE -> "the next write or sync of the disk of " + node + " will fail";
             case TORN -> "the next crash of " + node
-                    + " will keep a part of the unsynced records, the last one torn";
+                    + " will keep some unsynced records, the last one half-written";
         };
     }
 

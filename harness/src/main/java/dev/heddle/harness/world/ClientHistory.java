@@ -46,7 +46,7 @@ final class ClientHistory {
         }
     }
 
-    /** @param name identifies the operation, so that a retry has the same name; null for a new operation each time */
+    /** Returns an operation's number: the same as before if the client repeats a non-null name, else a new one. */
     private int operation(Endpoint client, String name) {
         int number = operations;
         if (name != null) {

@@ -32,7 +32,7 @@ public final class History {
     }
 
     /** Returns the number of messages, timers and tasks that the current step has created. */
-    int bornInStep() {
+    int createdInStep() {
         return created.size() - createdBeforeStep;
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The way in which an event is matched with a pending message, timer or task. */
 public enum Match {
-    /** The occurrence must be equal. */
+    /** Requires the same actors, text and occurrence number (the {@code #1} in a schedule). */
     EXACT,
     /** Prefers the same occurrence, and falls back to the earliest with the same actors and text. */
     EARLIEST;

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** All pending messages, timers and tasks. Additions are recorded in the history. */
 final class PendingEvents {
-    private static final int MAX_BIRTHS_PER_STEP = 100_000;
+    private static final int MAX_CREATED_PER_STEP = 100_000;
 
     private final Network network;
     private final Timers timers;
@@ -125,8 +125,8 @@ final class PendingEvents {
     }
 
     private void created(Pending pending) {
-        if (history.bornInStep() == MAX_BIRTHS_PER_STEP) {
-            UncontrolledBehavior endless = UncontrolledBehavior.endless(pending.text(), MAX_BIRTHS_PER_STEP);
+        if (history.createdInStep() == MAX_CREATED_PER_STEP) {
+            UncontrolledBehavior endless = UncontrolledBehavior.endless(pending.text(), MAX_CREATED_PER_STEP);
             failures.uncontrolled(endless);
             // Throw an error, because the looping handler might catch an exception.
             throw new PowerLoss();

@@ -179,7 +179,7 @@ public final class SimulatedTime {
         return link;
     }
 
-    /** Returns bits that depend only on the link, the time, and the place among the messages sent at that time. */
+    /** Returns a hash of the link's seed, the current time, and the message's position among those sent then. */
     private long draw(Link link) {
         long now = context.nowNanos();
         link.place = now == link.lastNanos ? link.place + 1 : 0;
@@ -242,7 +242,7 @@ public final class SimulatedTime {
         }
         long dueA = dueNanos(a);
         if (b.dueNanos > dueA) {
-            // A pause can only make b later, so skip that lookup.
+            // A pause can only delay b further, so there is no need to check whether its receiver is paused.
             return a;
         }
         long dueB = dueNanos(b);

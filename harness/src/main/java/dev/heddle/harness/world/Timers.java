@@ -110,7 +110,7 @@ final class Timers {
         }
     }
 
-    /** Returns the earliest timer that may fire before an event in simulated time, or else that event (may be null). */
+    /** Returns the earlier of {@code event} and the next timer that may fire, or null if neither exists. */
     Pending before(Pending event) {
         Pending first = event;
         for (int i = 0; i < size; i++) {

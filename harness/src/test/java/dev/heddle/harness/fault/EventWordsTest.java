@@ -43,7 +43,7 @@ class EventWordsTest {
         "storage-error n1 read; the next read from the disk of n1 will fail",
         "storage-error n1 write; the next write or sync of the disk of n1 will fail",
         "storage-error n1 torn;"
-                + " 'the next crash of n1 will keep a part of the unsynced records, the last one torn'",
+                + " 'the next crash of n1 will keep some unsynced records, the last one half-written'",
         "settle 10s; 'faults stop, and the system has 10s to recover'"
     })
     void everyEventHasADescription(String line, String words) {

@@ -128,7 +128,7 @@ class Inspector {
     }
     if (step.uncaught) { html("pre", "contents fault", step.uncaught, card); }
     if (step.cuts) { html("p", "fault", "Cut: " + step.cuts.join(", "), card); }
-    if (step.byRule && !this.execution.timed) { html("p", "quiet", "This step follows by rule: the faults have stopped, and everything is delivered in order.", card); }
+    if (step.byRule && !this.execution.timed) { html("p", "quiet", "This step follows automatically: the faults have stopped, and everything is delivered in order.", card); }
     return card;
   }
 

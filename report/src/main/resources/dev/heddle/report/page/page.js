@@ -104,7 +104,7 @@ function size(execution) {
   if (execution.timed) {
     return `${counted(execution.count - byRule, "intervention", "interventions")} in ${execution.steps.at(-1).time}`;
   }
-  return counted(execution.count - byRule, "step", "steps") + (byRule > 0 ? `, then ${byRule} by rule` : "");
+  return counted(execution.count - byRule, "step", "steps") + (byRule > 0 ? `, then ${byRule} automatic` : "");
 }
 
 function counted(count, one, many) { return `${count} ${count === 1 ? one : many}`; }
