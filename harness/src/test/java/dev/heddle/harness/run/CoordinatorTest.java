@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
@@ -14,8 +15,8 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.LenientReplay;
-import dev.heddle.harness.strategy.Outcome.Ending;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Outcome.Ending;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.toy.Bug;
@@ -251,5 +252,32 @@ class CoordinatorTest {
         assertTrue(!one.sameAs(new Outcome.Violated(Violation.of("b", List.of("n1"), "x"))));
         assertTrue(!one.sameAs(new Outcome.Passed(Ending.LIMIT)));
         assertTrue(new Outcome.Passed(Ending.LIMIT).sameAs(new Outcome.Passed(Ending.EXHAUSTED)));
+    }
+
+    @Test
+    void eventMonitorIsCalledOnlyAfterStepsWithEvents() {
+        List<Integer> seen = new ArrayList<>();
+        Invariant ofClients = new Invariant() {
+            @Override
+            public String id() {
+                return "of-clients";
+            }
+
+            @Override
+            public EventMonitor newMonitor() {
+                seen.clear();
+                return (cluster, acted) -> {
+                    seen.add(cluster.clients().size());
+                    return null;
+                };
+            }
+        };
+        String steps = "boot n1\ncommand c1 -> n1 put 0\nboot n2\ncommand c1 -> n2 put 1\nheal all\n";
+        try (Coordinator c = new Coordinator(ToyTarget.of(2, Bug.NONE), List.of(ofClients), FIFO)) {
+            // Steps are skipped only after an execution in which the monitor had something to check.
+            c.run(1, script(steps), StepListener.NONE);
+            c.run(1, script(steps), StepListener.NONE);
+        }
+        assertEquals(List.of(1, 2), seen);
     }
 }
