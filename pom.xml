@@ -68,7 +68,6 @@
     <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Tests run many classes for a
          short time, so the optimizing compiler costs more than it gains, and classes and their code need much room. -->
     <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xmn400m</heddle.test.jvm>
-    <heddle.test.jobs/>
   </properties>
 
   <dependencyManagement>
@@ -280,7 +279,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${heddle.test.jvm} ${heddle.test.jobs}</argLine>
+            <argLine>${heddle.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <heddle.hangAfter>1s</heddle.hangAfter>

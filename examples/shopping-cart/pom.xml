@@ -14,8 +14,6 @@
   <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
 
   <properties>
-    <!-- Each worker loads Pekko anew, which takes longer than these short searches. -->
-    <heddle.test.jobs>-Dheddle.jobs=1</heddle.test.jobs>
     <pekko.version>1.1.5</pekko.version>
   </properties>
 
