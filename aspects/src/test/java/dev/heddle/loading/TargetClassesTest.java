@@ -88,7 +88,7 @@ class TargetClassesTest {
         assertTrue(totalSize() < size * 1.1, "Akka was woven again: " + size + " bytes, now " + archives());
     }
 
-    /** Whether a library call blocks depends on a supertype that exists only in the application's folder. */
+    /** Uses a library call that blocks or not, depending on a supertype in the application's folder. */
     @Test
     void dependOnSupertypesElsewhereOnTheClassPath() throws Exception {
         Path classes = folder.resolve("classes");
