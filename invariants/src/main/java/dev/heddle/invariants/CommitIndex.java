@@ -14,44 +14,37 @@ import java.util.List;
  * <p>There are no false alarms. The commit index is volatile, so it is compared only within one {@link
  * RaftView#incarnation()}. A server commits only entries in its log or in the snapshot before its log.
  */
-final class CommitIndex extends RaftInvariant {
+final class CommitIndex extends RaftProperty {
     static final String ID = "commit-index";
 
-    CommitIndex() {
-        super(ID, Watch::new);
+    private final long[] indexes;
+    private final Object[] incarnations;
+
+    CommitIndex(int nodes) {
+        indexes = new long[nodes];
+        incarnations = new Object[nodes];
     }
 
-    private static final class Watch extends RaftMonitor {
-        private long[] indexes;
-        private Object[] incarnations;
-
-        @Override
-        void start(int nodes) {
-            indexes = new long[nodes];
-            incarnations = new Object[nodes];
+    @Override
+    Violation check(Cluster cluster, int node, RaftView view) {
+        long index = view.commitIndex();
+        Object incarnation = view.incarnation();
+        long before = incarnations[node] == incarnation ? indexes[node] : 0;
+        indexes[node] = index;
+        incarnations[node] = incarnation;
+        String name = cluster.name(node);
+        if (index < before) {
+            return new Violation(ID, List.of(name), "moved-back",
+                    "the commit index of " + name + " went back from " + before + " to " + index);
         }
+        long last = view.log().lastIndex();
+        return index <= last ? null : new Violation(ID, List.of(name), "beyond-log",
+                "the commit index of " + name + " is " + index + ", its log ends at " + last);
+    }
 
-        @Override
-        Violation check(Cluster cluster, int node, RaftView view) {
-            long index = view.commitIndex();
-            Object incarnation = view.incarnation();
-            long before = incarnations[node] == incarnation ? indexes[node] : 0;
-            indexes[node] = index;
-            incarnations[node] = incarnation;
-            String name = cluster.name(node);
-            if (index < before) {
-                return new Violation(ID, List.of(name), "moved-back",
-                        "the commit index of " + name + " went back from " + before + " to " + index);
-            }
-            long last = view.log().lastIndex();
-            return index <= last ? null : new Violation(ID, List.of(name), "beyond-log",
-                    "the commit index of " + name + " is " + index + ", its log ends at " + last);
-        }
-
-        @Override
-        void down(int node) {
-            indexes[node] = 0;
-            incarnations[node] = null;
-        }
+    @Override
+    void down(int node) {
+        indexes[node] = 0;
+        incarnations[node] = null;
     }
 }

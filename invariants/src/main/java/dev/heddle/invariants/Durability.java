@@ -33,20 +33,8 @@ import java.util.function.ToLongFunction;
  * later leader, which has it too, or for a snapshot that covers it. The second rule holds for one membership only, so
  * it is no longer applied once two servers have shown different ones.
  */
-final class Durability extends RaftInvariant {
+final class Durability extends RaftProperty {
     static final String ID = "durability";
-
-    /**
-     * @param acknowledged returns the index at which an answer says a command is committed, or 0 for other answers
-     */
-    Durability(ToLongFunction<String> acknowledged) {
-        super(ID, () -> new Watch(acknowledged));
-    }
-
-    @Override
-    public String needs() {
-        return "an answer that tells a client the index of its committed command";
-    }
 
     /** An entry that a client was told is committed. */
     private static final class Promise {
@@ -79,157 +67,153 @@ final class Durability extends RaftInvariant {
         }
     }
 
-    private static final class Watch extends RaftMonitor {
-        private static final long NONE = -1;
-        private static final Object NOTHING = new Object();
-        private final ToLongFunction<String> acknowledged;
-        private final List<Promise> promises = new ArrayList<>();
-        private int seen;
-        private RaftLog[] logs;
-        /** The nodes that have crashed since they were last seen up. */
-        private final BitSet crashed = new BitSet();
-        /** The incarnation of each node when last seen. A restarted node may have lost acknowledged entries. */
-        private Object[] answering;
-        /** The term that each node led when last seen, or {@link #NONE} if it did not lead. */
-        private long[] led;
-        /** The membership that each node showed last, or {@link #NOTHING}. */
-        private Object[] shown;
-        private boolean noticed;
-        private Set<String> members;
-        private boolean oneMembership = true;
+    private static final long NONE = -1;
+    private static final Object NOTHING = new Object();
+    private final ToLongFunction<String> acknowledged;
+    private final List<Promise> promises = new ArrayList<>();
+    private int seen;
+    private final RaftLog[] logs;
+    /** The nodes that have crashed since they were last seen up. */
+    private final boolean[] crashed;
+    /** The incarnation of each node when last seen. A restarted node may have lost acknowledged entries. */
+    private final Object[] answering;
+    /** The term that each node led when last seen, or {@link #NONE} if it did not lead. */
+    private final long[] led;
+    /** The membership that each node showed last, or {@link #NOTHING}. */
+    private final Object[] shown;
+    private boolean membersKnown;
+    private Set<String> members;
+    private boolean oneMembership = true;
 
-        Watch(ToLongFunction<String> acknowledged) {
-            this.acknowledged = acknowledged;
+    /** @param acknowledged returns the index at which an answer says a command is committed, or 0 for other answers */
+    Durability(int nodes, ToLongFunction<String> acknowledged) {
+        this.acknowledged = acknowledged;
+        logs = new RaftLog[nodes];
+        answering = new Object[nodes];
+        crashed = new boolean[nodes];
+        led = new long[nodes];
+        shown = new Object[nodes];
+        Arrays.fill(shown, NOTHING);
+    }
+
+    @Override
+    boolean judged() {
+        return !promises.isEmpty();
+    }
+
+    @Override
+    Violation check(Cluster cluster, int node, RaftView view) {
+        recordMembers(node, view.members());
+        boolean recovered = crashed[node];
+        crashed[node] = false;
+        Violation violation = readAnswers(cluster);
+        answering[node] = view.incarnation();
+        if (violation != null || promises.isEmpty()) {
+            return violation;
         }
-
-        @Override
-        public boolean judged() {
-            return !promises.isEmpty();
+        RaftLog log = view.log();
+        long leads = view.leader() ? view.term() : NONE;
+        if (log == logs[node] && leads == led[node]) {
+            return null;
         }
-
-        @Override
-        void start(int nodes) {
-            logs = new RaftLog[nodes];
-            answering = new Object[nodes];
-            led = new long[nodes];
-            shown = new Object[nodes];
-            Arrays.fill(shown, NOTHING);
-        }
-
-        @Override
-        Violation check(Cluster cluster, int node, RaftView view) {
-            notice(node, view.members());
-            boolean recovered = crashed.get(node);
-            crashed.clear(node);
-            Violation violation = hear(cluster);
-            answering[node] = view.incarnation();
-            if (violation != null || promises.isEmpty()) {
+        logs[node] = log;
+        led[node] = leads;
+        for (Promise promise : promises) {
+            violation = checkEntry(cluster, promise, node, view, recovered);
+            if (violation != null) {
                 return violation;
             }
-            RaftLog log = view.log();
-            long leads = view.leader() ? view.term() : NONE;
-            if (log == logs[node] && leads == led[node]) {
+        }
+        return null;
+    }
+
+    /** Records the new answers to clients. */
+    private Violation readAnswers(Cluster cluster) {
+        List<ClientEvent> events = cluster.clients();
+        Violation violation = null;
+        while (seen < events.size() && violation == null) {
+            ClientEvent event = events.get(seen++);
+            if (event instanceof ClientEvent.Answered && cluster.view(event.node()) instanceof RaftView view) {
+                long index = acknowledged.applyAsLong(event.text());
+                violation = index == 0 ? null : promised(cluster, event, index, view);
+            }
+        }
+        return violation;
+    }
+
+    private Violation promised(Cluster cluster, ClientEvent event, long index, RaftView view) {
+        RaftLog log = view.log();
+        if (index > log.lastIndex()) {
+            if (answering[event.node()] != view.incarnation()) {
                 return null;
             }
-            logs[node] = log;
-            led[node] = leads;
-            for (Promise promise : promises) {
-                violation = look(cluster, promise, node, view, recovered);
+            String name = cluster.name(event.node());
+            return new Violation(ID, List.of(name), "beyond-log", name + " told " + event.client()
+                    + " that its command is committed at index " + index + ", its log ends at " + log.lastIndex());
+        } else if (index < log.firstIndex() || isKnown(index, log)) {
+            return null;
+        }
+        Promise promise = new Promise(event, index, view);
+        promises.add(promise);
+        return checkAllNodes(cluster, promise);
+    }
+
+    /** Returns true if the log's entry is already known to be acknowledged. */
+    private boolean isKnown(long index, RaftLog log) {
+        return promises.stream().anyMatch(p -> p.index == index && !p.missingFrom(log));
+    }
+
+    private Violation checkAllNodes(Cluster cluster, Promise promise) {
+        for (int node = 0; node < cluster.size(); node++) {
+            if (cluster.view(node) instanceof RaftView view) {
+                Violation violation = checkEntry(cluster, promise, node, view, false);
                 if (violation != null) {
                     return violation;
                 }
             }
+        }
+        return null;
+    }
+
+    private void recordMembers(int node, Set<String> own) {
+        if (shown[node] == own) {
+            return;
+        }
+        shown[node] = own;
+        if (!membersKnown) {
+            membersKnown = true;
+            members = own;
+        }
+        oneMembership &= Objects.equals(members, own);
+    }
+
+    private Violation checkEntry(Cluster cluster, Promise promise, int node, RaftView view, boolean recovered) {
+        boolean lacks = promise.missingFrom(view.log());
+        boolean lost = lacks && recovered && promise.holding.get(node);
+        promise.holding.set(node, !lacks);
+        promise.lacking.set(node, lacks && (members == null || members.contains(cluster.name(node))));
+        if (!lacks) {
             return null;
         }
-
-        /** Records the new answers to clients. */
-        private Violation hear(Cluster cluster) {
-            List<ClientEvent> events = cluster.clients();
-            Violation violation = null;
-            while (seen < events.size() && violation == null) {
-                ClientEvent event = events.get(seen++);
-                if (event instanceof ClientEvent.Answered && cluster.view(event.node()) instanceof RaftView view) {
-                    long index = acknowledged.applyAsLong(event.text());
-                    violation = index == 0 ? null : promised(cluster, event, index, view);
-                }
-            }
-            return violation;
+        String name = cluster.name(node);
+        if (view.leader() && view.term() > promise.seenIn) {
+            return new Violation(ID, names(cluster, node, promise.answer.node()), "leader",
+                    name + ", leader of term " + view.term() + ", lacks " + promise.text(cluster));
         }
+        int voters = members == null ? cluster.size() : members.size();
+        int lacking = promise.lacking.cardinality();
+        return !lost || !oneMembership || 2 * lacking < voters ? null : new Violation(ID, lackingNodes(cluster, promise),
+                "majority", lacking + " of " + voters + " lack " + promise.text(cluster));
+    }
 
-        private Violation promised(Cluster cluster, ClientEvent event, long index, RaftView view) {
-            RaftLog log = view.log();
-            if (index > log.lastIndex()) {
-                if (answering[event.node()] != view.incarnation()) {
-                    return null;
-                }
-                String name = cluster.name(event.node());
-                return new Violation(ID, List.of(name), "beyond-log", name + " told " + event.client()
-                        + " that its command is committed at index " + index + ", its log ends at " + log.lastIndex());
-            } else if (index < log.firstIndex() || isKnown(index, log)) {
-                return null;
-            }
-            Promise promise = new Promise(event, index, view);
-            promises.add(promise);
-            return lookEverywhere(cluster, promise);
-        }
+    private static List<String> lackingNodes(Cluster cluster, Promise promise) {
+        return promise.lacking.stream().mapToObj(cluster::name).toList();
+    }
 
-        /** Returns true if the log's entry is already known to be acknowledged. */
-        private boolean isKnown(long index, RaftLog log) {
-            return promises.stream().anyMatch(p -> p.index == index && !p.missingFrom(log));
-        }
-
-        private Violation lookEverywhere(Cluster cluster, Promise promise) {
-            for (int node = 0; node < cluster.size(); node++) {
-                if (cluster.view(node) instanceof RaftView view) {
-                    Violation violation = look(cluster, promise, node, view, false);
-                    if (violation != null) {
-                        return violation;
-                    }
-                }
-            }
-            return null;
-        }
-
-        private void notice(int node, Set<String> own) {
-            if (shown[node] == own) {
-                return;
-            }
-            shown[node] = own;
-            if (!noticed) {
-                noticed = true;
-                members = own;
-            }
-            oneMembership &= Objects.equals(members, own);
-        }
-
-        private Violation look(Cluster cluster, Promise promise, int node, RaftView view, boolean recovered) {
-            boolean lacks = promise.missingFrom(view.log());
-            boolean lost = lacks && recovered && promise.holding.get(node);
-            promise.holding.set(node, !lacks);
-            promise.lacking.set(node, lacks && (members == null || members.contains(cluster.name(node))));
-            if (!lacks) {
-                return null;
-            }
-            String name = cluster.name(node);
-            if (view.leader() && view.term() > promise.seenIn) {
-                return new Violation(ID, names(cluster, node, promise.answer.node()), "leader",
-                        name + ", leader of term " + view.term() + ", lacks " + promise.text(cluster));
-            }
-            int voters = members == null ? cluster.size() : members.size();
-            int lacking = promise.lacking.cardinality();
-            return !lost || !oneMembership || 2 * lacking < voters ? null : new Violation(ID, lackers(cluster, promise),
-                    "majority", lacking + " of " + voters + " lack " + promise.text(cluster));
-        }
-
-        private static List<String> lackers(Cluster cluster, Promise promise) {
-            return promise.lacking.stream().mapToObj(cluster::name).toList();
-        }
-
-        @Override
-        void down(int node) {
-            logs[node] = null;
-            crashed.set(node);
-            promises.forEach(promise -> promise.lacking.clear(node));
-        }
+    @Override
+    void down(int node) {
+        logs[node] = null;
+        crashed[node] = true;
+        promises.forEach(promise -> promise.lacking.clear(node));
     }
 }

@@ -14,35 +14,28 @@ import java.util.Map;
  * <p>There are no false alarms: this is the property itself. A server that believes it leads its term has been elected
  * in it. One server may lead a term twice.
  */
-final class ElectionSafety extends RaftInvariant {
+final class ElectionSafety extends RaftProperty {
     static final String ID = "election-safety";
 
-    ElectionSafety() {
-        super(ID, Watch::new);
+    private static final long NONE = -1;
+    private final long[] lastLed;
+    private final Map<Long, Integer> leaders;
+
+    ElectionSafety(int nodes) {
+        lastLed = new long[nodes];
+        Arrays.fill(lastLed, NONE);
+        leaders = new HashMap<>();
     }
 
-    private static final class Watch extends RaftMonitor {
-        private static final long NONE = -1;
-        private long[] lastLed;
-        private Map<Long, Integer> leaders;
-
-        @Override
-        void start(int nodes) {
-            lastLed = new long[nodes];
-            Arrays.fill(lastLed, NONE);
-            leaders = new HashMap<>();
+    @Override
+    Violation check(Cluster cluster, int node, RaftView view) {
+        if (!view.leader() || view.term() == lastLed[node]) {
+            return null;
         }
-
-        @Override
-        Violation check(Cluster cluster, int node, RaftView view) {
-            if (!view.leader() || view.term() == lastLed[node]) {
-                return null;
-            }
-            long term = view.term();
-            lastLed[node] = term;
-            Integer leader = leaders.putIfAbsent(term, node);
-            return leader == null || leader == node ? null : Violation.of(ID, names(cluster, leader, node),
-                    cluster.name(leader) + " and " + cluster.name(node) + " were both elected in term " + term);
-        }
+        long term = view.term();
+        lastLed[node] = term;
+        Integer leader = leaders.putIfAbsent(term, node);
+        return leader == null || leader == node ? null : Violation.of(ID, names(cluster, leader, node),
+                cluster.name(leader) + " and " + cluster.name(node) + " were both elected in term " + term);
     }
 }

@@ -31,12 +31,8 @@ import java.util.List;
  * Recording a later term than u for an entry only weakens the check. Step 2 also holds for configuration changes by
  * joint consensus (§6), and if unsynced entries are lost, because these were not acknowledged.
  */
-final class LeaderCompleteness extends RaftInvariant {
+final class LeaderCompleteness extends RaftProperty {
     static final String ID = "leader-completeness";
-
-    LeaderCompleteness() {
-        super(ID, Watch::new);
-    }
 
     /** The leadership of a node in one term. */
     private static final class Leadership {
@@ -50,106 +46,103 @@ final class LeaderCompleteness extends RaftInvariant {
         }
     }
 
-    private static final class Watch extends RaftMonitor {
-        private Committed committed;
-        private List<Leadership> leaderships;
-        /** The last leadership of each node, or null. */
-        private Leadership[] latest;
-        private long highestTermLed = -1;
+    private final Committed committed;
+    private final List<Leadership> leaderships;
+    /** The last leadership of each node, or null. */
+    private final Leadership[] latest;
+    private long highestTermLed = -1;
 
-        @Override
-        void start(int nodes) {
-            committed = new Committed(nodes);
-            leaderships = new ArrayList<>();
-            latest = new Leadership[nodes];
-        }
+    LeaderCompleteness(int nodes) {
+        committed = new Committed(nodes);
+        leaderships = new ArrayList<>();
+        latest = new Leadership[nodes];
+    }
 
-        @Override
-        Violation check(Cluster cluster, int node, RaftView view) {
-            RaftLog log = view.log();
-            long end = Logs.committedEnd(view, log);
-            Violation violation =
-                    committed.unchanged(node, log, end) ? null : checkCommitted(cluster, node, view, end);
-            return violation == null && view.leader() ? checkLeader(cluster, node, view) : violation;
-        }
+    @Override
+    Violation check(Cluster cluster, int node, RaftView view) {
+        RaftLog log = view.log();
+        long end = Logs.committedEnd(view, log);
+        Violation violation =
+                committed.unchanged(node, log, end) ? null : checkCommitted(cluster, node, view, end);
+        return violation == null && view.leader() ? checkLeader(cluster, node, view) : violation;
+    }
 
-        /** Checks that newly committed entries of a node are in the logs of the leaders of higher terms. */
-        private Violation checkCommitted(Cluster cluster, int node, RaftView view, long end) {
-            RaftLog log = view.log();
-            long from = committed.lookAgainFrom(node, log, end);
-            long compacted = committed.addCompacted(log, node, view.term());
-            Violation violation = compacted > 0 ? checkAgainstLeaderships(cluster, compacted) : null;
-            for (long index = from; index <= end && violation == null; index++) {
-                if (!committed.knows(index)) {
-                    committed.add(index, log, node, view.term());
-                    violation = checkAgainstLeaderships(cluster, index);
-                } else if (committed.complete(index, log)) {
-                    violation = checkAgainstLeaderships(cluster, index);
-                }
+    /** Checks that newly committed entries of a node are in the logs of the leaders of higher terms. */
+    private Violation checkCommitted(Cluster cluster, int node, RaftView view, long end) {
+        RaftLog log = view.log();
+        long from = committed.lookAgainFrom(node, log, end);
+        long compacted = committed.addCompacted(log, node, view.term());
+        Violation violation = compacted > 0 ? checkAgainstLeaderships(cluster, compacted) : null;
+        for (long index = from; index <= end && violation == null; index++) {
+            if (!committed.knows(index)) {
+                committed.add(index, log, node, view.term());
+                violation = checkAgainstLeaderships(cluster, index);
+            } else if (committed.complete(index, log)) {
+                violation = checkAgainstLeaderships(cluster, index);
             }
-            return violation;
         }
+        return violation;
+    }
 
-        private Violation checkAgainstLeaderships(Cluster cluster, long index) {
-            if (committed.seenIn(index) >= highestTermLed) {
-                return null;
-            }
-            for (Leadership leadership : leaderships) {
-                if (committed.seenIn(index) < leadership.term && lacks(leadership.log, index)) {
-                    return violation(cluster, leadership, index);
-                }
-            }
+    private Violation checkAgainstLeaderships(Cluster cluster, long index) {
+        if (committed.seenIn(index) >= highestTermLed) {
             return null;
         }
+        for (Leadership leadership : leaderships) {
+            if (committed.seenIn(index) < leadership.term && lacks(leadership.log, index)) {
+                return violation(cluster, leadership, index);
+            }
+        }
+        return null;
+    }
 
-        /** Checks that the changed part of a leader's log holds all entries committed in lower terms. */
-        private Violation checkLeader(Cluster cluster, int node, RaftView view) {
-            RaftLog log = view.log();
-            Leadership leadership = latest[node];
-            if (leadership == null || leadership.term != view.term()) {
-                leadership = leadershipOf(node, view.term());
-                latest[node] = leadership;
-            }
-            if (leadership.log == log) {
-                return null;
-            }
-            RaftLog before = leadership.log;
-            leadership.log = log;
-            long from = Math.max(committed.firstIndex(), Logs.firstChanged(log, before));
-            for (long index = from; index <= committed.lastIndex(); index++) {
-                if (committed.knows(index) && committed.seenIn(index) < leadership.term && lacks(log, index)) {
-                    return violation(cluster, leadership, index);
-                }
-            }
+    /** Checks that the changed part of a leader's log holds all entries committed in lower terms. */
+    private Violation checkLeader(Cluster cluster, int node, RaftView view) {
+        RaftLog log = view.log();
+        Leadership leadership = latest[node];
+        if (leadership == null || leadership.term != view.term()) {
+            leadership = leadershipOf(node, view.term());
+            latest[node] = leadership;
+        }
+        if (leadership.log == log) {
             return null;
         }
-
-        private Leadership leadershipOf(int node, long term) {
-            for (Leadership known : leaderships) {
-                if (known.node == node && known.term == term) {
-                    return known;
-                }
+        RaftLog before = leadership.log;
+        leadership.log = log;
+        long from = Math.max(committed.firstIndex(), Logs.firstChanged(log, before));
+        for (long index = from; index <= committed.lastIndex(); index++) {
+            if (committed.knows(index) && committed.seenIn(index) < leadership.term && lacks(log, index)) {
+                return violation(cluster, leadership, index);
             }
-            Leadership fresh = new Leadership(node, term);
-            leaderships.add(fresh);
-            highestTermLed = Math.max(highestTermLed, term);
-            return fresh;
         }
+        return null;
+    }
 
-        private boolean lacks(RaftLog log, long index) {
-            return index >= log.firstIndex() && (index > log.lastIndex() || !committed.agrees(log, index));
+    private Leadership leadershipOf(int node, long term) {
+        for (Leadership known : leaderships) {
+            if (known.node == node && known.term == term) {
+                return known;
+            }
         }
+        Leadership fresh = new Leadership(node, term);
+        leaderships.add(fresh);
+        highestTermLed = Math.max(highestTermLed, term);
+        return fresh;
+    }
 
-        private Violation violation(Cluster cluster, Leadership leadership, long index) {
-            String leader = cluster.name(leadership.node);
-            String instead = index > leadership.log.lastIndex()
-                    ? ""
-                    : " has " + Logs.text(leadership.log, index) + " and";
-            int committer = committed.committer(index);
-            return Violation.of(ID, names(cluster, leadership.node, committer),
-                    leader + ", leader of term " + leadership.term + "," + instead + " lacks " + committed.text(index)
-                            + " at index " + index + ", which " + cluster.name(committer)
-                            + " had committed in term " + committed.seenIn(index));
-        }
+    private boolean lacks(RaftLog log, long index) {
+        return index >= log.firstIndex() && (index > log.lastIndex() || !committed.agrees(log, index));
+    }
+
+    private Violation violation(Cluster cluster, Leadership leadership, long index) {
+        String leader = cluster.name(leadership.node);
+        String instead = index > leadership.log.lastIndex()
+                ? ""
+                : " has " + Logs.text(leadership.log, index) + " and";
+        int committer = committed.committer(index);
+        return Violation.of(ID, names(cluster, leadership.node, committer),
+                leader + ", leader of term " + leadership.term + "," + instead + " lacks " + committed.text(index)
+                        + " at index " + index + ", which " + cluster.name(committer)
+                        + " had committed in term " + committed.seenIn(index));
     }
 }

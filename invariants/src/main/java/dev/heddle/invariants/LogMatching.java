@@ -26,113 +26,106 @@ import java.util.List;
  * contradicts only its own past is left to Leader Append-Only: the server that sent it the other entry contradicts it
  * as well.
  */
-final class LogMatching extends RaftInvariant {
+final class LogMatching extends RaftProperty {
     static final String ID = "log-matching";
 
-    LogMatching() {
-        super(ID, Watch::new);
+    private final EntryHistory entries = new EntryHistory();
+    private final RaftLog[] logs;
+
+    LogMatching(int nodes) {
+        logs = new RaftLog[nodes];
     }
 
-    private static final class Watch extends RaftMonitor {
-        private final EntryHistory entries = new EntryHistory();
-        private RaftLog[] logs;
-
-        @Override
-        void start(int nodes) {
-            logs = new RaftLog[nodes];
-        }
-
-        @Override
-        Violation check(Cluster cluster, int node, RaftView view) {
-            RaftLog log = view.log();
-            if (log == logs[node]) {
-                return null;
-            }
-            RaftLog before = logs[node];
-            long first = log.firstIndex();
-            long changed = Logs.firstChanged(log, before);
-            logs[node] = log;
-            boolean otherSnapshot = before != null
-                    && (before.firstIndex() != first || before.termBefore() != log.termBefore());
-            Violation violation = otherSnapshot && first < changed && first <= log.lastIndex()
-                    ? look(cluster, node, log, first) : null;
-            for (long index = changed; index <= log.lastIndex() && violation == null; index++) {
-                violation = look(cluster, node, log, index);
-            }
-            return violation;
-        }
-
-        /** Compares an entry with all entries ever seen, and adds it. */
-        private Violation look(Cluster cluster, int node, RaftLog log, long index) {
-            EntryHistory.Other other =
-                    entries.add(node, index, log.termAt(index), log.commandAt(index), termBefore(log, index));
-            if (other == null) {
-                return null;
-            }
-            Violation atOnce = compareWithOthers(cluster, node, log, index);
-            return atOnce != null ? atOnce : violation(cluster, node, log, index, other);
-        }
-
-        /** Returns the term of the previous entry, which may be the last one of a snapshot. */
-        private static long termBefore(RaftLog log, long index) {
-            return index > log.firstIndex() ? log.termAt(index - 1) : log.termBefore();
-        }
-
-        private static boolean differ(long term, long other) {
-            return term != other && term != RaftLog.UNKNOWN_TERM && other != RaftLog.UNKNOWN_TERM;
-        }
-
-        /** Compares with the current logs first, since two current logs explain more than an entry that is gone. */
-        private Violation compareWithOthers(Cluster cluster, int node, RaftLog log, long from) {
-            for (int other = 0; other < logs.length; other++) {
-                if (other != node && cluster.view(other) instanceof RaftView view) {
-                    long unsound = firstUnsound(log, view.log(), from);
-                    if (unsound > 0) {
-                        return violation(cluster.name(node), log, cluster.name(other), view.log(), unsound);
-                    }
-                }
-            }
+    @Override
+    Violation check(Cluster cluster, int node, RaftView view) {
+        RaftLog log = view.log();
+        if (log == logs[node]) {
             return null;
         }
+        RaftLog before = logs[node];
+        long first = log.firstIndex();
+        long changed = Logs.firstChanged(log, before);
+        logs[node] = log;
+        boolean otherSnapshot = before != null
+                && (before.firstIndex() != first || before.termBefore() != log.termBefore());
+        Violation violation = otherSnapshot && first < changed && first <= log.lastIndex()
+                ? checkEntry(cluster, node, log, first) : null;
+        for (long index = changed; index <= log.lastIndex() && violation == null; index++) {
+            violation = checkEntry(cluster, node, log, index);
+        }
+        return violation;
+    }
 
-        /** Returns the first index from {@code from} on that is not sound for the two logs, or 0 if all are. */
-        private static long firstUnsound(RaftLog a, RaftLog b, long from) {
-            long first = Math.max(a.firstIndex(), b.firstIndex());
-            long last = Math.min(a.lastIndex(), b.lastIndex());
-            for (long index = Math.max(from, first); index <= last; index++) {
-                if (a.termAt(index) == b.termAt(index)
-                        && (!Logs.sameCommand(a, b, index)
-                                || differ(termBefore(a, index), termBefore(b, index)))) {
-                    return index;
+    /** Compares an entry with all entries ever seen, and adds it. */
+    private Violation checkEntry(Cluster cluster, int node, RaftLog log, long index) {
+        EntryHistory.Other other =
+                entries.add(node, index, log.termAt(index), log.commandAt(index), termBefore(log, index));
+        if (other == null) {
+            return null;
+        }
+        Violation atOnce = compareWithOthers(cluster, node, log, index);
+        return atOnce != null ? atOnce : violation(cluster, node, log, index, other);
+    }
+
+    /** Returns the term of the previous entry, which may be the last one of a snapshot. */
+    private static long termBefore(RaftLog log, long index) {
+        return index > log.firstIndex() ? log.termAt(index - 1) : log.termBefore();
+    }
+
+    private static boolean differ(long term, long other) {
+        return term != other && term != RaftLog.UNKNOWN_TERM && other != RaftLog.UNKNOWN_TERM;
+    }
+
+    /** Compares with the current logs first, since two current logs explain more than an entry that is gone. */
+    private Violation compareWithOthers(Cluster cluster, int node, RaftLog log, long from) {
+        for (int other = 0; other < logs.length; other++) {
+            if (other != node && cluster.view(other) instanceof RaftView view) {
+                long unsound = firstUnsound(log, view.log(), from);
+                if (unsound > 0) {
+                    return violation(cluster.name(node), log, cluster.name(other), view.log(), unsound);
                 }
             }
-            return 0;
         }
+        return null;
+    }
 
-        private static Violation violation(String node, RaftLog log, String other, RaftLog otherLog, long index) {
-            long differing = Logs.sameCommand(log, otherLog, index) ? index - 1 : index;
-            return Violation.of(ID, List.of(node, other), "the logs of " + node + " and " + other
-                    + " both have an entry of term " + log.termAt(index) + " at index " + index
-                    + ", but at index " + differing + " " + node + " has " + text(log, differing)
-                    + " and " + other + " has " + text(otherLog, differing));
+    /** Returns the first index from {@code from} on that is not sound for the two logs, or 0 if all are. */
+    private static long firstUnsound(RaftLog a, RaftLog b, long from) {
+        long first = Math.max(a.firstIndex(), b.firstIndex());
+        long last = Math.min(a.lastIndex(), b.lastIndex());
+        for (long index = Math.max(from, first); index <= last; index++) {
+            if (a.termAt(index) == b.termAt(index)
+                    && (!Logs.sameCommand(a, b, index)
+                            || differ(termBefore(a, index), termBefore(b, index)))) {
+                return index;
+            }
         }
+        return 0;
+    }
 
-        private static String text(RaftLog log, long index) {
-            return index >= log.firstIndex()
-                    ? Logs.text(log, index) : "a snapshot that ends in term " + log.termBefore();
-        }
+    private static Violation violation(String node, RaftLog log, String other, RaftLog otherLog, long index) {
+        long differing = Logs.sameCommand(log, otherLog, index) ? index - 1 : index;
+        return Violation.of(ID, List.of(node, other), "the logs of " + node + " and " + other
+                + " both have an entry of term " + log.termAt(index) + " at index " + index
+                + ", but at index " + differing + " " + node + " has " + text(log, differing)
+                + " and " + other + " has " + text(otherLog, differing));
+    }
 
-        private static Violation violation(
-                Cluster cluster, int node, RaftLog log, long index, EntryHistory.Other other) {
-            String name = cluster.name(node);
-            String otherName = cluster.name(other.node());
-            String had = other.command()
-                    ? Logs.text(log.termAt(index), other.value())
-                    : "one behind an entry of term " + other.value();
-            String has = Logs.text(log, index)
-                    + (other.command() ? "" : " behind an entry of term " + termBefore(log, index));
-            return Violation.of(ID, List.of(name, otherName), name + " has " + has + " at index " + index + ", where "
-                    + otherName + " had " + had + " before: term " + log.termAt(index) + " has one entry there");
-        }
+    private static String text(RaftLog log, long index) {
+        return index >= log.firstIndex()
+                ? Logs.text(log, index) : "a snapshot that ends in term " + log.termBefore();
+    }
+
+    private static Violation violation(
+            Cluster cluster, int node, RaftLog log, long index, EntryHistory.Other other) {
+        String name = cluster.name(node);
+        String otherName = cluster.name(other.node());
+        String had = other.command()
+                ? Logs.text(log.termAt(index), other.value())
+                : "one behind an entry of term " + other.value();
+        String has = Logs.text(log, index)
+                + (other.command() ? "" : " behind an entry of term " + termBefore(log, index));
+        return Violation.of(ID, List.of(name, otherName), name + " has " + has + " at index " + index + ", where "
+                + otherName + " had " + had + " before: term " + log.termAt(index) + " has one entry there");
     }
 }

@@ -20,29 +20,29 @@ public final class RaftInvariants {
 
     /** Returns {@code election-safety}: at most one leader can be elected in a given term (§5.2). */
     public static Invariant electionSafety() {
-        return new ElectionSafety();
+        return new RaftInvariant(ElectionSafety.ID, ElectionSafety::new);
     }
 
     /** Returns {@code leader-append-only}: a leader never overwrites or deletes entries in its log (§5.3). */
     public static Invariant leaderAppendOnly() {
-        return new LeaderAppendOnly();
+        return new RaftInvariant(LeaderAppendOnly.ID, LeaderAppendOnly::new);
     }
 
     /** Returns {@code log-matching}: logs with an entry of the same index and term are identical up to it (§5.3). */
     public static Invariant logMatching() {
-        return new LogMatching();
+        return new RaftInvariant(LogMatching.ID, LogMatching::new);
     }
 
     /**
      * Returns {@code leader-completeness}: a committed entry is in the logs of the leaders of all higher terms (§5.4).
      */
     public static Invariant leaderCompleteness() {
-        return new LeaderCompleteness();
+        return new RaftInvariant(LeaderCompleteness.ID, LeaderCompleteness::new);
     }
 
     /** Returns {@code state-machine-safety}: no two servers apply different entries at the same index (§5.4.3). */
     public static Invariant stateMachineSafety() {
-        return new StateMachineSafety();
+        return new RaftInvariant(StateMachineSafety.ID, StateMachineSafety::new);
     }
 
     /**
@@ -52,7 +52,8 @@ public final class RaftInvariants {
      * @param acknowledged returns the index at which an answer says a command is committed, or 0 for other answers
      */
     public static Invariant durability(ToLongFunction<String> acknowledged) {
-        return new Durability(acknowledged);
+        return new RaftInvariant(Durability.ID, "an answer that tells a client the index of its committed command",
+                nodes -> new Durability(nodes, acknowledged));
     }
 
     /**
@@ -79,6 +80,6 @@ public final class RaftInvariants {
      * It is not part of {@link #all()}.
      */
     public static Invariant commitIndex() {
-        return new CommitIndex();
+        return new RaftInvariant(CommitIndex.ID, CommitIndex::new);
     }
 }

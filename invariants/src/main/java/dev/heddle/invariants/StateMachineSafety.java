@@ -24,86 +24,79 @@ import java.util.Map;
  * entries up to the same index must have the same contents, because a state machine is deterministic (§2). This
  * detects snapshots with wrong contents.
  */
-final class StateMachineSafety extends RaftInvariant {
+final class StateMachineSafety extends RaftProperty {
     static final String ID = "state-machine-safety";
-
-    StateMachineSafety() {
-        super(ID, Watch::new);
-    }
 
     /** The contents of a state machine, and the node that had them first. */
     private record Contents(int node, Object value) {}
 
-    private static final class Watch extends RaftMonitor {
-        private Committed committed;
-        private final Map<Long, Contents> contents = new HashMap<>();
-        private long[] applied;
-        private Object[] incarnations;
+    private final Committed committed;
+    private final Map<Long, Contents> contents = new HashMap<>();
+    private final long[] applied;
+    private final Object[] incarnations;
 
-        @Override
-        void start(int nodes) {
-            committed = new Committed(nodes);
-            applied = new long[nodes];
-            incarnations = new Object[nodes];
+    StateMachineSafety(int nodes) {
+        committed = new Committed(nodes);
+        applied = new long[nodes];
+        incarnations = new Object[nodes];
+    }
+
+    @Override
+    Violation check(Cluster cluster, int node, RaftView view) {
+        RaftLog log = view.log();
+        long end = Logs.committedEnd(view, log);
+        if (committed.unchanged(node, log, end)) {
+            return contents(cluster, node, view);
         }
-
-        @Override
-        Violation check(Cluster cluster, int node, RaftView view) {
-            RaftLog log = view.log();
-            long end = Logs.committedEnd(view, log);
-            if (committed.unchanged(node, log, end)) {
-                return contents(cluster, node, view);
+        long from = committed.lookAgainFrom(node, log, end);
+        committed.addCompacted(log, node, view.term());
+        for (long index = from; index <= end; index++) {
+            if (!committed.knows(index)) {
+                committed.add(index, log, node, view.term());
+            } else if (!committed.agrees(log, index)) {
+                return violation(cluster, node, log, index);
+            } else {
+                committed.complete(index, log);
             }
-            long from = committed.lookAgainFrom(node, log, end);
-            committed.addCompacted(log, node, view.term());
-            for (long index = from; index <= end; index++) {
-                if (!committed.knows(index)) {
-                    committed.add(index, log, node, view.term());
-                } else if (!committed.agrees(log, index)) {
-                    return violation(cluster, node, log, index);
-                } else {
-                    committed.complete(index, log);
-                }
-            }
-            Violation violation = snapshot(cluster, node, log);
-            return violation == null ? contents(cluster, node, view) : violation;
         }
+        Violation violation = snapshot(cluster, node, log);
+        return violation == null ? contents(cluster, node, view) : violation;
+    }
 
-        /** Compares the last entry of the snapshot before the log with the entry committed there. */
-        private Violation snapshot(Cluster cluster, int node, RaftLog log) {
-            long index = log.firstIndex() - 1;
-            long term = log.termBefore();
-            if (term == RaftLog.UNKNOWN_TERM || !committed.knows(index) || committed.term(index) == term) {
-                return null;
-            }
-            int first = committed.committer(index);
-            return new Violation(ID, names(cluster, first, node), "snapshot", cluster.name(first) + " committed "
-                    + committed.text(index) + " at index " + index + ", " + cluster.name(node)
-                    + " has a snapshot that ends there in term " + term);
+    /** Compares the last entry of the snapshot before the log with the entry committed there. */
+    private Violation snapshot(Cluster cluster, int node, RaftLog log) {
+        long index = log.firstIndex() - 1;
+        long term = log.termBefore();
+        if (term == RaftLog.UNKNOWN_TERM || !committed.knows(index) || committed.term(index) == term) {
+            return null;
         }
+        int first = committed.committer(index);
+        return new Violation(ID, names(cluster, first, node), "snapshot", cluster.name(first) + " committed "
+                + committed.text(index) + " at index " + index + ", " + cluster.name(node)
+                + " has a snapshot that ends there in term " + term);
+    }
 
-        /** Compares the state machine with those of servers that had applied entries up to the same index. */
-        private Violation contents(Cluster cluster, int node, RaftView view) {
-            long applied = view.lastApplied();
-            if (incarnations[node] == view.incarnation() && this.applied[node] == applied) {
-                return null;
-            }
-            incarnations[node] = view.incarnation();
-            this.applied[node] = applied;
-            Object shown = view.stateMachine();
-            Contents known = shown == null ? null : contents.putIfAbsent(applied, new Contents(node, shown));
-            return known == null || known.value.equals(shown) ? null : new Violation(
-                    ID, names(cluster, known.node, node), "contents",
-                    cluster.name(known.node) + " and " + cluster.name(node)
-                            + " hold different states after applying up to index " + applied + ": "
-                            + Text.line(known.value.toString()) + " and " + Text.line(shown.toString()));
+    /** Compares the state machine with those of servers that had applied entries up to the same index. */
+    private Violation contents(Cluster cluster, int node, RaftView view) {
+        long applied = view.lastApplied();
+        if (incarnations[node] == view.incarnation() && this.applied[node] == applied) {
+            return null;
         }
+        incarnations[node] = view.incarnation();
+        this.applied[node] = applied;
+        Object shown = view.stateMachine();
+        Contents known = shown == null ? null : contents.putIfAbsent(applied, new Contents(node, shown));
+        return known == null || known.value.equals(shown) ? null : new Violation(
+                ID, names(cluster, known.node, node), "contents",
+                cluster.name(known.node) + " and " + cluster.name(node)
+                        + " hold different states after applying up to index " + applied + ": "
+                        + Text.line(known.value.toString()) + " and " + Text.line(shown.toString()));
+    }
 
-        private Violation violation(Cluster cluster, int node, RaftLog log, long index) {
-            int first = committed.committer(index);
-            return Violation.of(ID, names(cluster, first, node), cluster.name(first) + " committed "
-                    + committed.text(index) + " at index " + index + ", " + cluster.name(node)
-                    + (first == node ? " now " : " ") + "committed " + Logs.text(log, index) + " there");
-        }
+    private Violation violation(Cluster cluster, int node, RaftLog log, long index) {
+        int first = committed.committer(index);
+        return Violation.of(ID, names(cluster, first, node), cluster.name(first) + " committed "
+                + committed.text(index) + " at index " + index + ", " + cluster.name(node)
+                + (first == node ? " now " : " ") + "committed " + Logs.text(log, index) + " there");
     }
 }
