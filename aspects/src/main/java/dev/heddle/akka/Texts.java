@@ -41,7 +41,10 @@ final class Texts {
      * wrappers first.
      */
     Object state(Object payload) {
-        Object sent = PersistenceMessages.withoutEnvelope(Wrapping.sent(payload));
+        // Akka's wrappers are Scala classes, so Java's records and enums can skip the lookups.
+        Object sent = payload instanceof Record || payload instanceof Enum
+                ? payload
+                : PersistenceMessages.withoutEnvelope(Wrapping.sent(payload));
         Object state = ObjectText.capture(sent);
         return custom == null || state == sent ? state : new CustomText(custom(sent));
     }

@@ -53,7 +53,7 @@ final class Monitors {
         boolean eventful = clientEvents > seenClientEvents || stepFailed();
         seenClientEvents = clientEvents;
         for (int i = 0; i < monitors.length; i++) {
-            Violation violation = eventful || needsEveryStep[i] ? afterStep(i, acted) : null;
+            Violation violation = afterStep(i, acted, eventful);
             if (violation != null) {
                 return violation;
             }
@@ -66,9 +66,13 @@ final class Monitors {
         return world.failure() != null || world.changedMessage() != null || !world.lostMessages().isEmpty();
     }
 
-    private Violation afterStep(int monitor, int acted) {
+    private Violation afterStep(int monitor, int acted, boolean eventful) {
         try {
-            return monitors[monitor].afterStep(shown[monitor], acted);
+            // Two call sites see fewer classes each, which lets the JIT compiler inline the frequent one.
+            if (needsEveryStep[monitor]) {
+                return monitors[monitor].afterStep(shown[monitor], acted);
+            }
+            return eventful ? monitors[monitor].afterStep(world, acted) : null;
         } catch (Throwable thrown) {
             blame(monitor, thrown);
             return null;
