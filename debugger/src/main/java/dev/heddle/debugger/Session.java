@@ -19,7 +19,6 @@ import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.StrategyFactory;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Expire;
 import dev.heddle.harness.world.Handover;
@@ -297,7 +296,7 @@ public final class Session {
         interrupted = false;
         Outcome outcome;
         try {
-            outcome = coordinator.run(header.seed(), new Interruptible(strategy), listener);
+            outcome = coordinator.run(header.seed(), world -> interrupted ? null : strategy.choose(world), listener);
         } catch (HookError | UnknownCommandException error) {
             throw new DebuggerException(error.getMessage());
         }
@@ -310,25 +309,6 @@ public final class Session {
     /** Aborts the running execution, if there is one; any thread may call this method. */
     public void interrupt() {
         interrupted = true;
-    }
-
-    /** Follows another strategy until the session is interrupted. */
-    private final class Interruptible implements Strategy {
-        private final Strategy strategy;
-
-        Interruptible(Strategy strategy) {
-            this.strategy = strategy;
-        }
-
-        @Override
-        public Action choose(World world) {
-            return interrupted ? null : strategy.choose(world);
-        }
-
-        @Override
-        public void ended(Outcome outcome) {
-            strategy.ended(outcome);
-        }
     }
 
     private void replace(Timeline changed, int done) {

@@ -3,8 +3,8 @@ package dev.heddle.debugger;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.TimedReplay;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.World;
@@ -15,7 +15,7 @@ import java.util.List;
 /** The debugger's strategy in simulated time, whose schedules list only interventions. */
 final class TimedDebugStrategy implements DebugStrategy {
     private final List<Event> events;
-    private final TimedReplay replay;
+    private final ScheduleReplay replay;
     private final Strategy fuzzer;
     private final int fuzzFrom;
     private final int lastStep;
@@ -26,7 +26,7 @@ final class TimedDebugStrategy implements DebugStrategy {
     private TimedDebugStrategy(
             List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
         this.events = events;
-        replay = new TimedReplay(events, exact);
+        replay = new ScheduleReplay(events, exact);
         this.fuzzer = fuzzer;
         this.fuzzFrom = fuzzFrom;
         fuzzStepsLeft = fuzzSteps;

@@ -67,10 +67,8 @@ public final class Coordinator implements AutoCloseable {
             Execution execution = new Execution(
                     new FairEndStrategy(strategy, target.workload(), monitors::await, monitors::queries), listener);
             world.threads().run(execution::next);
-            Outcome outcome = execution.outcome;
             monitors.end();
-            strategy.ended(outcome);
-            return outcome;
+            return execution.outcome;
         } finally {
             HEARTBEAT.setOpaque(this, 0L);
         }

@@ -4,10 +4,8 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.LenientReplay;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.StrictReplay;
-import dev.heddle.harness.strategy.TimedReplay;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import java.util.List;
 
 /** Replays schedules of one target. */
@@ -56,7 +54,6 @@ public final class Replayer implements AutoCloseable {
     }
 
     private final Coordinator coordinator;
-    private final Target target;
 
     /** @param header the header of all schedules to replay, with their network and timing */
     public Replayer(Target target, List<Invariant> invariants, Header header) {
@@ -65,38 +62,23 @@ public final class Replayer implements AutoCloseable {
 
     /** @param options the run options; {@code maxDeliveries} is ignored */
     public Replayer(Target target, List<Invariant> invariants, RunOptions options) {
-        this.target = target;
         coordinator = new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE));
     }
 
     /** Replays a schedule exactly. Stops at the first violation or divergence. */
     public Result strict(Schedule schedule, StepListener listener) {
-        checkNames(schedule, target.nodes());
-        if (schedule.header().timing().simulated()) {
-            return timed(schedule, schedule.events().size(), listener);
-        }
-        StrictReplay replay = new StrictReplay(schedule.events());
-        Outcome outcome = coordinator.run(schedule.header().seed(), replay, listener);
-        return new Result(
-                replay.divergence() == null ? outcome : new Outcome.Diverged(replay.divergence()), List.of());
+        return run(schedule, ScheduleReplay.strict(schedule.events()), listener);
     }
 
     /** Replays a schedule and skips events that are not possible. Stops at the first violation. */
     public Result lenient(Schedule schedule, StepListener listener) {
-        checkNames(schedule, target.nodes());
-        if (schedule.header().timing().simulated()) {
-            return timed(schedule, 0, listener);
-        }
-        LenientReplay replay = new LenientReplay(schedule.events());
-        Outcome outcome = coordinator.run(schedule.header().seed(), replay, listener);
-        return new Result(outcome, replay.skipped());
+        return run(schedule, ScheduleReplay.lenient(schedule.events()), listener);
     }
 
-    private Result timed(Schedule schedule, int exact, StepListener listener) {
-        TimedReplay replay = new TimedReplay(schedule.events(), exact);
+    private Result run(Schedule schedule, ScheduleReplay replay, StepListener listener) {
+        checkNames(schedule, coordinator.target().nodes());
         Outcome outcome = coordinator.run(schedule.header().seed(), replay, listener);
-        return new Result(
-                replay.divergence() == null ? outcome : new Outcome.Diverged(replay.divergence()), replay.skipped());
+        return new Result(replay.finish(outcome), replay.skipped());
     }
 
     /** Returns the coordinator, for watchdogs and to read the executed events. */

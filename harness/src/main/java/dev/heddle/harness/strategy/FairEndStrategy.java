@@ -57,11 +57,6 @@ public final class FairEndStrategy implements Strategy {
         return world.fairEnd().begun() ? next(world) : before.choose(world);
     }
 
-    @Override
-    public void ended(Outcome outcome) {
-        before.ended(outcome);
-    }
-
     /** Returns true if the fair end ran to completion, so that liveness properties can be checked. */
     public boolean fair() {
         return fair;

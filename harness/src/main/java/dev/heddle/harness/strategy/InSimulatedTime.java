@@ -105,9 +105,4 @@ public final class InSimulatedTime implements Strategy {
         earliestNanos = timePasses ? now + pause : now;
         return action == next ? action : new At.Intervention(now - World.EPOCH_NANOS, action);
     }
-
-    @Override
-    public void ended(Outcome outcome) {
-        strategy.ended(outcome);
-    }
 }

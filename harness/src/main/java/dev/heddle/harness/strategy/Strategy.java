@@ -12,7 +12,4 @@ public interface Strategy {
     default boolean atOnce() {
         return false;
     }
-
-    /** Called once, at the end of the execution. */
-    default void ended(Outcome outcome) {}
 }

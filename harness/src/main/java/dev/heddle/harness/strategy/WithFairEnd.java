@@ -44,9 +44,4 @@ public final class WithFairEnd implements Strategy {
     public boolean atOnce() {
         return before.atOnce();
     }
-
-    @Override
-    public void ended(Outcome outcome) {
-        before.ended(outcome);
-    }
 }

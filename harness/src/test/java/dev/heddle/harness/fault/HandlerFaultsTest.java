@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.StrictReplay;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.toy.ToyTask;
@@ -150,7 +150,7 @@ class HandlerFaultsTest {
             strings = {"crash n2 during deliver n1 -> n2 a #1 after write 9", "throw n2 during deliver n1 -> n2 a #1"})
     void strictReplayDivergesIfTheFaultDoesNotTrigger(String line) {
         bench.send("n1", "n2", "a");
-        StrictReplay replay = new StrictReplay(List.of(Faults.VOCABULARY.parse(line)));
+        ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse(line)));
         bench.apply(replay.choose(bench.world));
         assertNull(replay.choose(bench.world));
         assertEquals(
@@ -160,9 +160,9 @@ class HandlerFaultsTest {
     @Test
     void strictReplayDivergesAtTheLastEventToo() {
         bench.send("n1", "n2", "a");
-        StrictReplay replay = new StrictReplay(List.of(Faults.VOCABULARY.parse("throw n2 during " + DELIVER)));
+        ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("throw n2 during " + DELIVER)));
         bench.apply(replay.choose(bench.world));
-        replay.ended(new Outcome.Passed(Outcome.Ending.LIMIT));
+        replay.finish(new Outcome.Passed(Outcome.Ending.LIMIT));
         assertEquals(1, replay.divergence().event());
     }
 }

@@ -9,7 +9,7 @@ import dev.heddle.harness.fuzz.ThreadSample.Activity;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.LenientReplay;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
@@ -133,7 +133,7 @@ class WatchdogTest {
         try (Coordinator coordinator =
                 new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(), RunOptions.on(NetworkKind.FIFO))) {
             Watchdog own = new Watchdog(Thread.currentThread(), coordinator::heartbeat, thread -> sample());
-            coordinator.run(1, new LenientReplay(Script.events("boot n1\n")), (action, world) -> {
+            coordinator.run(1, ScheduleReplay.lenient(Script.events("boot n1\n")), (action, world) -> {
                 own.look();
                 own.look();
                 cpu += Watchdog.LIMIT_NANOS;

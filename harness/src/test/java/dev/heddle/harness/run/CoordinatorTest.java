@@ -14,15 +14,14 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.LenientReplay;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Outcome.Ending;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ class CoordinatorTest {
     }
 
     private static Strategy script(String lines) {
-        return new LenientReplay(Script.events(lines));
+        return ScheduleReplay.lenient(Script.events(lines));
     }
 
     @Test
@@ -201,26 +200,6 @@ class CoordinatorTest {
                 new Coordinator(ToyTarget.of(2, Bug.NONE), List.of(counting), FIFO.withCheckEvery(100))) {
             assertInstanceOf(Outcome.Violated.class, c.run(1, script(FIVE_STEPS), StepListener.NONE));
         }
-    }
-
-    @Test
-    void theStrategyIsToldTheOutcome() {
-        List<Outcome> told = new ArrayList<>();
-        Strategy strategy = new Strategy() {
-            @Override
-            public Action choose(dev.heddle.harness.world.World world) {
-                return null;
-            }
-
-            @Override
-            public void ended(Outcome outcome) {
-                told.add(outcome);
-            }
-        };
-        try (Coordinator c = new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(), FIFO)) {
-            c.run(1, strategy, StepListener.NONE);
-        }
-        assertEquals(List.of(new Outcome.Passed(Ending.EXHAUSTED)), told);
     }
 
     @Test

@@ -13,8 +13,8 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.LenientReplay;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyMessage;
@@ -49,7 +49,7 @@ class MisbehaviourTest {
         });
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
             Outcome outcome =
-                    coordinator.run(1, new LenientReplay(Script.events("boot n1\nboot n2\n")), StepListener.NONE);
+                    coordinator.run(1, ScheduleReplay.lenient(Script.events("boot n1\nboot n2\n")), StepListener.NONE);
             String what = assertInstanceOf(Outcome.Rejected.class, outcome).uncontrolled().what();
             assertTrue(what.contains("100000 messages, timers and tasks; the last one is again"), what);
             assertEquals(List.of(new Boot("n1")), coordinator.world().history().events());
@@ -66,7 +66,7 @@ class MisbehaviourTest {
         });
         coordinator[0] = new Coordinator(target, target.invariants(), FIFO);
         try (Coordinator open = coordinator[0]) {
-            open.run(1, new LenientReplay(Script.events("boot n1\n")), StepListener.NONE);
+            open.run(1, ScheduleReplay.lenient(Script.events("boot n1\n")), StepListener.NONE);
         }
         assertEquals(List.of(List.of(new Boot("n1"))), asked);
     }
@@ -97,7 +97,7 @@ class MisbehaviourTest {
 
     private static void assertNamed(String thrown, Supplier<Monitor> monitors) {
         try (Coordinator coordinator = new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(broken(monitors)), FIFO)) {
-            LenientReplay boot = new LenientReplay(Script.events("boot n1\n"));
+            ScheduleReplay boot = ScheduleReplay.lenient(Script.events("boot n1\n"));
             HookError error = assertThrows(HookError.class, () -> coordinator.run(1, boot, StepListener.NONE));
             assertTrue(error.getMessage().startsWith("the invariant broken threw " + thrown), error.getMessage());
         }
@@ -114,7 +114,7 @@ class MisbehaviourTest {
         });
         try (Coordinator coordinator = new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(impatient), FIFO)) {
             running[0] = coordinator;
-            LenientReplay boot = new LenientReplay(Script.events("boot n1\n"));
+            ScheduleReplay boot = ScheduleReplay.lenient(Script.events("boot n1\n"));
             assertEquals(new Outcome.Rejected(uncontrolled), coordinator.run(1, boot, StepListener.NONE));
         }
     }

@@ -13,9 +13,9 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.LenientReplay;
-import dev.heddle.harness.strategy.Outcome.Ending;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Outcome.Ending;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.WithFairEnd;
@@ -43,7 +43,7 @@ class SettlingTest {
         trace.clear();
         try (Coordinator coordinator = new Coordinator(target, invariants, RunOptions.on(NetworkKind.FIFO))) {
             Outcome outcome =
-                    coordinator.run(7, new LenientReplay(Script.events(lines)), new TraceWriter(trace::add));
+                    coordinator.run(7, ScheduleReplay.lenient(Script.events(lines)), new TraceWriter(trace::add));
             world = coordinator.world();
             assertEquals(lines, Script.lines(world.history().events()));
             return outcome;

@@ -9,7 +9,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.LenientReplay;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
@@ -38,7 +38,7 @@ class UnjudgedTest {
         try (Coordinator coordinator = new Coordinator(
                 ToyTarget.of(2, Bug.NONE), List.of(invariant), RunOptions.on(NetworkKind.FIFO))) {
             for (String script : scripts) {
-                coordinator.run(1, new LenientReplay(Script.events(script)), StepListener.NONE);
+                coordinator.run(1, ScheduleReplay.lenient(Script.events(script)), StepListener.NONE);
             }
             return coordinator.unjudged().keySet();
         }

@@ -30,7 +30,7 @@ class ReplayTest {
 
     @Test
     void strictStopsAtTheFirstEventThatIsNotPossible() {
-        StrictReplay strict = new StrictReplay(Script.events(SCHEDULE));
+        ScheduleReplay strict = ScheduleReplay.strict(Script.events(SCHEDULE));
         bench.apply(strict.choose(bench.world));
         bench.apply(strict.choose(bench.world));
         bench.send("n1", "n2", "b");
@@ -50,7 +50,7 @@ class ReplayTest {
 
     @Test
     void strictListsAtMostAThousandPendingActions() {
-        StrictReplay strict = new StrictReplay(Script.events("boot n1\nboot n2\ncrash n9\n"));
+        ScheduleReplay strict = ScheduleReplay.strict(Script.events("boot n1\nboot n2\ncrash n9\n"));
         bench.apply(strict.choose(bench.world));
         bench.apply(strict.choose(bench.world));
         for (int i = 0; i < 400; i++) {
@@ -64,7 +64,7 @@ class ReplayTest {
 
     @Test
     void strictToTheEndHasNoDivergence() {
-        StrictReplay strict = new StrictReplay(Script.events("boot n1\ncrash n1\n"));
+        ScheduleReplay strict = ScheduleReplay.strict(Script.events("boot n1\ncrash n1\n"));
         run(strict);
         assertNull(strict.divergence());
         assertEquals("boot n1\ncrash n1\n", Script.lines(bench.world.history().events()));
@@ -72,7 +72,7 @@ class ReplayTest {
 
     @Test
     void lenientSkipsAndCounts() {
-        LenientReplay lenient = new LenientReplay(Script.events(SCHEDULE + "crash n9\n"));
+        ScheduleReplay lenient = ScheduleReplay.lenient(Script.events(SCHEDULE + "crash n9\n"));
         run(lenient);
         assertEquals(List.of(3, 6), lenient.skipped());
         assertEquals("boot n1\nboot n2\ncrash n2\nrecover n2\n", Script.lines(bench.world.history().events()));

@@ -10,8 +10,8 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.TimedReplay;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.UncontrolledException;
@@ -67,7 +67,7 @@ public final class EngineExperiment implements Experiment {
             return null;
         }
         if (header.timing().simulated()) {
-            Strategy timed = new TimedReplay(candidate.schedule().events(), 0);
+            Strategy timed = ScheduleReplay.lenient(candidate.schedule().events());
             return execution(coordinator, header, outcome(coordinator, header.seed(), timed));
         }
         SkipKnownFairEnds strategy = new SkipKnownFairEnds(replay, header, fairEnds);

@@ -13,7 +13,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.TimedReplay;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ final class Measurement {
         events.stream().filter(event -> event.nanos() < endNanos).sorted(Comparator.comparingLong(At::nanos))
                 .forEach(schedule::add);
         schedule.add(new At(endNanos, new End()));
-        coordinator.run(NodeRandom.seedOfExecution(seed, run), new TimedReplay(schedule, schedule.size()), watch);
+        coordinator.run(NodeRandom.seedOfExecution(seed, run), ScheduleReplay.strict(schedule), watch);
     }
 
     private static boolean suspects(NodeView view) {

@@ -1,0 +1,141 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.fault.End;
+import dev.heddle.harness.fault.ScaleOut;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.At;
+import dev.heddle.harness.world.Match;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.ReplayableEvent;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Follows the events of a schedule. A strict replay stops at the first event that is not possible; a lenient replay
+ * skips it.
+ *
+ * <p>In simulated time, a schedule lists only interventions. The replay starts all nodes, and everything else follows
+ * from the seed.
+ */
+public final class ScheduleReplay implements Strategy {
+    private static final int MAX_SHOWN = 1000;
+
+    private final List<Event> events;
+    private final int exact;
+    private final List<Integer> skipped = new ArrayList<>();
+    private int booted;
+    private int next;
+    private Action unconfirmed;
+    private Divergence divergence;
+
+    /** @param exact the number of leading events to replay strictly */
+    public ScheduleReplay(List<Event> events, int exact) {
+        this.events = events;
+        this.exact = exact;
+    }
+
+    public static ScheduleReplay strict(List<Event> events) {
+        return new ScheduleReplay(events, events.size());
+    }
+
+    public static ScheduleReplay lenient(List<Event> events) {
+        return new ScheduleReplay(events, 0);
+    }
+
+    @Override
+    public Action choose(World world) {
+        confirm();
+        Action action = world.simulated() ? boot(world) : null;
+        while (action == null && next < events.size() && divergence == null) {
+            Event event = events.get(next);
+            if (world.simulated() && world.time().nextNanos() <= World.EPOCH_NANOS + event.atNanos()) {
+                return world.time().next();
+            }
+            next++;
+            if (event instanceof At at && at.event() instanceof End) {
+                return null;
+            }
+            action = find((ReplayableEvent) event, world);
+        }
+        return action;
+    }
+
+    /** Returns the next boot, or null if there is none or a node has to be reserved first. */
+    private Boot boot(World world) {
+        while (booted < world.size() && !reservesNext(world)) {
+            Node node = world.nodes().get(booted++);
+            if (node.incarnation() == 0 && !node.reserved()) {
+                return new Boot(node.name());
+            }
+        }
+        return null;
+    }
+
+    private boolean reservesNext(World world) {
+        return next < events.size() && events.get(next).atNanos() == 0
+                && At.plain(events.get(next)) instanceof ScaleOut.Reserve reserve && reserve.possible(world);
+    }
+
+    /** Returns the action for an event. If there is none, records the skip or the divergence and returns null. */
+    private Action find(ReplayableEvent event, World world) {
+        boolean strict = next <= exact;
+        boolean late = world.simulated() && World.EPOCH_NANOS + event.atNanos() < world.nowNanos();
+        Action action = late ? null : event.find(world, strict ? Match.EXACT : Match.EARLIEST);
+        if (action == null && strict) {
+            String hindrance = late ? "the time has passed" : event.hindrance(world);
+            divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));
+        } else if (action == null) {
+            skipped.add(next);
+        } else if (strict && !world.simulated() && !(action instanceof Pending)) {
+            unconfirmed = action;
+        }
+        return action;
+    }
+
+    /** Compares the last action with its event: a fault during a delivery may not have happened. */
+    private void confirm() {
+        if (unconfirmed != null && !unconfirmed.toEvent().equals(events.get(next - 1))) {
+            divergence = new Divergence(next, events.get(next - 1).line(), "the handler ended before the fault",
+                    List.of(unconfirmed.toEvent().line()));
+        }
+        unconfirmed = null;
+    }
+
+    /** Returns the lines of the events that are possible now. */
+    private static List<String> pending(World world) {
+        List<Pending> pending = new ArrayList<>();
+        IntStream.range(0, world.network().messageCount()).mapToObj(world.network()::message).forEach(pending::add);
+        IntStream.range(0, world.timerCount()).mapToObj(world::timer).forEach(pending::add);
+        pending.addAll(world.expired());
+        pending.addAll(world.tasks());
+        return pending.stream().limit(MAX_SHOWN).map(action -> action.toEvent().line()).toList();
+    }
+
+    /** Returns the outcome of the replay: its divergence if there is one, otherwise the outcome of the execution. */
+    public Outcome finish(Outcome execution) {
+        if (!(execution instanceof Outcome.Rejected)) {
+            confirm();
+        }
+        return divergence == null ? execution : new Outcome.Diverged(divergence);
+    }
+
+    /** Returns the event that could not be followed, or null. */
+    public Divergence divergence() {
+        return divergence;
+    }
+
+    /** Returns the places in the schedule, from 1, of the events skipped so far. */
+    public List<Integer> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    /** Returns the number of events that were performed, skipped or not possible so far. */
+    public int reached() {
+        return next;
+    }
+}
