@@ -6,7 +6,6 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FairEndStrategy;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Outcome.Ending;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
@@ -106,10 +105,10 @@ public final class Coordinator implements AutoCloseable {
         /** Chooses the next action; returns the outcome if there is none. */
         private Outcome chosen() {
             if (!shouldContinue(steps)) {
-                return ended(Ending.LIMIT, steps, false);
+                return ended(steps, false);
             }
             action = strategy.choose(world);
-            return action == null ? ended(Ending.EXHAUSTED, steps, strategy.fair()) : null;
+            return action == null ? ended(steps, strategy.fair()) : null;
         }
 
         /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
@@ -129,7 +128,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
-    private Outcome ended(Ending ending, long steps, boolean fair) {
+    private Outcome ended(long steps, boolean fair) {
         Violation violation = steps % options.checkEvery() == 0 ? null : checkAll();
         if (world.fairEnd().begun() && !fair) {
             monitors.cutOff();
@@ -141,7 +140,7 @@ public final class Coordinator implements AutoCloseable {
         if (world.uncontrolled() != null) {
             return new Outcome.Rejected(world.uncontrolled());
         }
-        return violation == null ? new Outcome.Passed(ending) : new Outcome.Violated(violation, fair && !broken);
+        return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, fair && !broken);
     }
 
     private Violation check(long steps) {

@@ -6,9 +6,8 @@ import dev.heddle.harness.world.UncontrolledBehavior;
 
 /** The end of an execution. */
 public sealed interface Outcome {
-
     /** No invariant was violated. */
-    record Passed(Ending ending) implements Outcome {}
+    record Passed() implements Outcome {}
 
     /**
      * An invariant was violated.
@@ -30,14 +29,6 @@ public sealed interface Outcome {
 
     /** The scenario's own code threw an exception. */
     record Faulty(HookError error) implements Outcome {}
-
-    /** The reason why an execution without a violation ended. */
-    enum Ending {
-        /** The strategy had nothing left to choose. */
-        EXHAUSTED,
-        /** The limit of deliveries was reached. */
-        LIMIT
-    }
 
     /** Returns true if both outcomes have the same type and, for violations, the same shape. */
     default boolean sameAs(Outcome other) {

@@ -162,7 +162,7 @@ class HandlerFaultsTest {
         bench.send("n1", "n2", "a");
         ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("throw n2 during " + DELIVER)));
         bench.apply(replay.choose(bench.world));
-        replay.finish(new Outcome.Passed(Outcome.Ending.LIMIT));
+        replay.finish(new Outcome.Passed());
         assertEquals(1, replay.divergence().event());
     }
 }

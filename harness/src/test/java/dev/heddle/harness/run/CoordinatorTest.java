@@ -15,7 +15,6 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Outcome.Ending;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
@@ -44,9 +43,7 @@ class CoordinatorTest {
     void theEndOfTheStrategyIsAnOutcome() {
         ToyTarget target = ToyTarget.of(3, Bug.NONE);
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
-            assertEquals(
-                    new Outcome.Passed(Ending.EXHAUSTED),
-                    coordinator.run(1, script("boot n1\n"), StepListener.NONE));
+            assertEquals(new Outcome.Passed(), coordinator.run(1, script("boot n1\n"), StepListener.NONE));
         }
     }
 
@@ -56,7 +53,7 @@ class CoordinatorTest {
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO.withMaxDeliveries(50))) {
             for (long seed = 0; seed < 10; seed++) {
                 assertEquals(
-                        new Outcome.Passed(Ending.LIMIT),
+                        new Outcome.Passed(),
                         coordinator.run(seed, random(target, NetworkKind.FIFO, seed), StepListener.NONE));
                 assertEquals(50, coordinator.world().deliveries());
             }
@@ -70,8 +67,7 @@ class CoordinatorTest {
         int[] steps = new int[1];
         Strategy healer = world -> new PartitionFault.HealAll();
         try (Coordinator coordinator = new Coordinator(target, List.of(), FIFO.withMaxDeliveries(10))) {
-            assertEquals(
-                    new Outcome.Passed(Ending.LIMIT), coordinator.run(1, healer, (action, world) -> steps[0]++));
+            assertEquals(new Outcome.Passed(), coordinator.run(1, healer, (action, world) -> steps[0]++));
         }
         assertEquals(FIFO.withMaxDeliveries(10).maxSteps(), steps[0]);
         assertEquals(Long.MAX_VALUE, FIFO.withMaxDeliveries(Long.MAX_VALUE).maxSteps());
@@ -229,8 +225,8 @@ class CoordinatorTest {
         Outcome one = new Outcome.Violated(Violation.of("a", List.of("n1"), "x"));
         assertTrue(one.sameAs(new Outcome.Violated(Violation.of("a", List.of("n2"), "y"))));
         assertTrue(!one.sameAs(new Outcome.Violated(Violation.of("b", List.of("n1"), "x"))));
-        assertTrue(!one.sameAs(new Outcome.Passed(Ending.LIMIT)));
-        assertTrue(new Outcome.Passed(Ending.LIMIT).sameAs(new Outcome.Passed(Ending.EXHAUSTED)));
+        assertTrue(!one.sameAs(new Outcome.Passed()));
+        assertTrue(new Outcome.Passed().sameAs(new Outcome.Passed()));
     }
 
     @Test

@@ -132,8 +132,7 @@ class ReplayerTest {
 
     @Test
     void anEmptyScheduleIsFollowed() {
-        assertEquals(
-                new Outcome.Passed(Outcome.Ending.EXHAUSTED), strict(TWO_LEADERS, "").outcome());
+        assertEquals(new Outcome.Passed(), strict(TWO_LEADERS, "").outcome());
     }
 
     @Test
@@ -162,9 +161,7 @@ class ReplayerTest {
         Schedule schedule = new Schedule(Header.of("toy", 1, 7), Script.events(lines.toString()));
         try (Replayer replayer = new Replayer(
                 target, List.of(), RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(10))) {
-            assertEquals(
-                    new Outcome.Passed(Outcome.Ending.EXHAUSTED),
-                    replayer.strict(schedule, StepListener.NONE).outcome());
+            assertEquals(new Outcome.Passed(), replayer.strict(schedule, StepListener.NONE).outcome());
             assertEquals(1001, replayer.coordinator().world().deliveries());
         }
     }

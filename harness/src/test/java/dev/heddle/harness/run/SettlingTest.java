@@ -14,7 +14,6 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Outcome.Ending;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
@@ -60,7 +59,7 @@ class SettlingTest {
 
     @Test
     void fairEndRecoversAllNodesAndAnswersTheProbe() {
-        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(), """
+        assertEquals(new Outcome.Passed(), run(TARGET, List.of(), """
                 boot n1
                 boot n2
                 cut n1 -> n2
@@ -113,7 +112,7 @@ class SettlingTest {
 
     @Test
     void oldestActionRunsFirstAndTimersRunLast() {
-        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(ToyLiveness.leader()), """
+        assertEquals(new Outcome.Passed(), run(TARGET, List.of(ToyLiveness.leader()), """
                 boot n1
                 boot n2
                 boot n3
@@ -149,7 +148,7 @@ class SettlingTest {
 
     @Test
     void endsAsSoonAsLivenessPropertiesHold() {
-        assertEquals(new Outcome.Passed(Ending.EXHAUSTED), run(TARGET, List.of(ToyLiveness.leader()), "settle 10s\n"));
+        assertEquals(new Outcome.Passed(), run(TARGET, List.of(ToyLiveness.leader()), "settle 10s\n"));
         assertEquals(1, events().stream().filter(line -> line.startsWith("fire")).count());
     }
 
@@ -163,17 +162,13 @@ class SettlingTest {
 
     @Test
     void livenessIsNotCheckedWithoutAFairEnd() {
-        assertEquals(
-                new Outcome.Passed(Ending.EXHAUSTED),
-                run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\n"));
+        assertEquals(new Outcome.Passed(), run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\n"));
     }
 
     @Test
     void endlessFairEndIsUndecided() {
         ToyTarget busy = TARGET.withOnStart((world, node) -> again(world.port(), node));
-        assertEquals(
-                new Outcome.Passed(Ending.EXHAUSTED),
-                run(busy, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n"));
+        assertEquals(new Outcome.Passed(), run(busy, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n"));
         assertTrue(world.deliveries() >= 20_000);
     }
 
@@ -210,8 +205,7 @@ class SettlingTest {
         trace.clear();
         Schedule schedule = Script.schedule("boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
         try (Replayer replayer = new Replayer(TARGET, List.of(ToyLiveness.leader()), schedule.header())) {
-            assertEquals(new Outcome.Passed(Ending.EXHAUSTED),
-                    replayer.strict(schedule, new TraceWriter(trace::add)).outcome());
+            assertEquals(new Outcome.Passed(), replayer.strict(schedule, new TraceWriter(trace::add)).outcome());
             assertEquals(first, trace);
             assertFalse(first.isEmpty());
         }
