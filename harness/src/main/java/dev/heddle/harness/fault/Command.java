@@ -1,7 +1,6 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.schedule.Escapes;
-import dev.heddle.harness.schedule.Form.Pair;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.ExternalAction;
 import dev.heddle.harness.world.Node;
@@ -13,8 +12,8 @@ import java.util.function.UnaryOperator;
 public record Command(String client, String node, String text) implements ExternalAction {
     static final Verb VERB = new Verb("command c1 -> n1 TEXT", (form, rest) -> {
         int start = form.textStart(rest);
-        Pair ends = form.pair(rest.substring(0, start - 1));
-        return new Command(ends.from(), ends.to(), Escapes.unescape(rest.substring(start)));
+        return form.pair(rest.substring(0, start - 1),
+                (client, node) -> new Command(client, node, Escapes.unescape(rest.substring(start))));
     });
 
     @Override

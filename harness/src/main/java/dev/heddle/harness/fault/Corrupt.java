@@ -1,8 +1,8 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
@@ -23,10 +23,7 @@ public record Corrupt(Envelope message, int variant) implements MessageFault {
     };
     /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
-                    "corrupt",
-                    List.of(new Verb("corrupt n1 -> n2 MESSAGE #1 variant 1", Corrupt::read)),
-                    List.of(MOVE))
-            .byzantine();
+            "corrupt", new Verb("corrupt n1 -> n2 MESSAGE #1 variant 1", Corrupt::read), MOVE).byzantine();
 
     private static Event read(Form form, String rest) {
         int mark = rest.lastIndexOf(VARIANT);

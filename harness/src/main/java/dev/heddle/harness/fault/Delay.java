@@ -2,7 +2,6 @@ package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Form.Pair;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
@@ -41,13 +40,12 @@ public record Delay(String from, String to, long micros) implements ExternalActi
             return new Delay(from, to, roundMicros(rng.nextLogUniform(SHORTEST_MICROS, longest)));
         }
     };
-    public static final FaultKind KIND =
-            new FaultKind("delay", List.of(new Verb("delay n1 -> n2 4.2s", Delay::read)), List.of(MOVE));
+    public static final FaultKind KIND = new FaultKind("delay", new Verb("delay n1 -> n2 4.2s", Delay::read), MOVE);
 
     private static Event read(Form form, String rest) {
         int space = rest.lastIndexOf(' ');
-        Pair ends = form.pair(space < 0 ? "" : rest.substring(0, space));
-        return new Delay(ends.from(), ends.to(), form.nanos(rest.substring(space + 1)) / NANOS);
+        return form.pair(space < 0 ? "" : rest.substring(0, space),
+                (from, to) -> new Delay(from, to, form.nanos(rest.substring(space + 1)) / NANOS));
     }
 
     /** Rounds a duration down to two significant digits. */

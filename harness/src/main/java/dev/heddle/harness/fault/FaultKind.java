@@ -36,6 +36,11 @@ public final class FaultKind {
         this(id, verbs, moves, EnumSet.allOf(NetworkKind.class), null, Standing.COMMON);
     }
 
+    /** Creates a fault with one kind of event line and one move. */
+    FaultKind(String id, Verb verb, Move move) {
+        this(id, List.of(verb), List.of(move));
+    }
+
     private FaultKind(
             String id, List<Verb> verbs, List<Move> moves, Set<NetworkKind> networks, FaultKind cause,
             Standing standing) {

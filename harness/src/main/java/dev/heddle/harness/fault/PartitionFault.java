@@ -2,11 +2,11 @@ package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Form.Pair;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.ExternalAction;
+import dev.heddle.harness.world.Network;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -33,8 +33,7 @@ public final class PartitionFault {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            Pair pair = Pairs.get(world, (from, to) -> !world.network().isCut(from, to), i);
-            return new Cut(pair.from(), pair.to());
+            return LinkAction.onLink(world, (from, to) -> !world.network().isCut(from, to), i, Cut::new);
         }
     };
     private static final Move SPLIT = new Move("split", 0.001, 0.05) {
@@ -72,24 +71,15 @@ public final class PartitionFault {
             if (i == healable(world)) {
                 return new HealAll();
             }
-            Pair pair = Pairs.get(world, world.network()::isHealable, i);
-            return new Heal(pair.from(), pair.to());
+            return LinkAction.onLink(world, world.network()::isHealable, i, Heal::new);
         }
     };
     public static final FaultKind KIND = new FaultKind(
             "partition",
             List.of(
-                    new Verb("cut n1 -> n2", (form, rest) -> {
-                        Pair ends = form.pair(rest);
-                        return new Cut(ends.from(), ends.to());
-                    }),
-                    new Verb("heal n1 -> n2", (form, rest) -> {
-                        if (rest.equals("all")) {
-                            return new HealAll();
-                        }
-                        Pair ends = form.pair(rest);
-                        return new Heal(ends.from(), ends.to());
-                    }),
+                    LinkAction.verb("cut", Cut::new),
+                    new Verb("heal n1 -> n2",
+                            (form, rest) -> rest.equals("all") ? new HealAll() : form.pair(rest, Heal::new)),
                     new Verb("partition n1 n2 | n3 n4", PartitionFault::partition)),
             List.of(CUT, SPLIT, HEAL));
 
@@ -111,7 +101,7 @@ public final class PartitionFault {
     }
 
     /** Cuts the link from one node to another. */
-    public record Cut(String from, String to) implements ExternalAction {
+    public record Cut(String from, String to) implements LinkAction {
         @Override
         public String line() {
             return "cut " + from + " -> " + to;
@@ -123,18 +113,13 @@ public final class PartitionFault {
         }
 
         @Override
-        public List<String> nodes() {
-            return List.of(from, to);
-        }
-
-        @Override
         public List<Event> milderForms() {
             return List.of(new Reset(from, to));
         }
 
         @Override
-        public boolean possible(World world) {
-            return Pairs.is(world, from, to, (one, other) -> !world.network().isCut(one, other));
+        public boolean possible(Network network, Node source, Node target) {
+            return !network.isCut(source, target);
         }
 
         @Override
@@ -144,7 +129,7 @@ public final class PartitionFault {
     }
 
     /** Heals the link from one node to another. */
-    public record Heal(String from, String to) implements ExternalAction {
+    public record Heal(String from, String to) implements LinkAction {
         @Override
         public String line() {
             return "heal " + from + " -> " + to;
@@ -156,18 +141,13 @@ public final class PartitionFault {
         }
 
         @Override
-        public List<String> nodes() {
-            return List.of(from, to);
-        }
-
-        @Override
         public boolean ends(Event earlier) {
             return earlier.equals(new Cut(from, to));
         }
 
         @Override
-        public boolean possible(World world) {
-            return Pairs.is(world, from, to, world.network()::isHealable);
+        public boolean possible(Network network, Node source, Node target) {
+            return network.isHealable(source, target);
         }
 
         @Override

@@ -29,10 +29,7 @@ public record Recover(String node) implements NodeAction {
         }
     };
     public static final FaultKind KIND = new FaultKind(
-                    "recover",
-                    List.of(new Verb("recover n1", (form, rest) -> new Recover(form.name(rest)))),
-                    List.of(MOVE))
-            .after(Crash.KIND);
+            "recover", new Verb("recover n1", (form, rest) -> new Recover(form.name(rest))), MOVE).after(Crash.KIND);
 
     @Override
     public String line() {

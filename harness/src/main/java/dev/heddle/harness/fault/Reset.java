@@ -2,12 +2,10 @@ package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Form.Pair;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Channel;
-import dev.heddle.harness.world.ExternalAction;
+import dev.heddle.harness.world.Network;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -15,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Reset of the connection from one node to another, which loses all messages in flight. */
-public record Reset(String from, String to) implements ExternalAction {
+public record Reset(String from, String to) implements LinkAction {
     private static final Move MOVE = new Move("reset", 0.001, 0.05) {
         @Override
         public List<Event> insertions(List<String> nodes) {
@@ -47,14 +45,8 @@ public record Reset(String from, String to) implements ExternalAction {
             throw new IndexOutOfBoundsException(i);
         }
     };
-    public static final FaultKind KIND = new FaultKind(
-                    "reset",
-                    List.of(new Verb("reset n1 -> n2", (form, rest) -> {
-                        Pair ends = form.pair(rest);
-                        return new Reset(ends.from(), ends.to());
-                    })),
-                    List.of(MOVE))
-            .on(NetworkKind.FIFO);
+    public static final FaultKind KIND =
+            new FaultKind("reset", LinkAction.verb("reset", Reset::new), MOVE).on(NetworkKind.FIFO);
 
     private static boolean betweenNodes(Channel channel) {
         return channel.crossing() && channel.from().node() != null;
@@ -71,15 +63,8 @@ public record Reset(String from, String to) implements ExternalAction {
     }
 
     @Override
-    public List<String> nodes() {
-        return List.of(from, to);
-    }
-
-    @Override
-    public boolean possible(World world) {
-        Node source = world.node(from);
-        Node target = world.node(to);
-        return source != null && target != null && source != target && !world.udp();
+    public boolean possible(Network network, Node source, Node target) {
+        return network.keepsOrder();
     }
 
     @Override

@@ -3,11 +3,9 @@ package dev.heddle.harness.fault;
 import dev.heddle.harness.invariant.ConnectedMajority;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Form.Pair;
-import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.ExternalAction;
 import dev.heddle.harness.world.Network;
+import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.BitSet;
 import java.util.List;
@@ -17,7 +15,7 @@ import java.util.function.UnaryOperator;
  * Cuts the link from one node to another for good: neither {@code heal} nor the fair end restores it. Fuzzing always
  * leaves a majority of nodes connected both ways; schedules written by hand need not.
  */
-public record Sever(String from, String to) implements ExternalAction {
+public record Sever(String from, String to) implements LinkAction {
     private static final Move MOVE = new Move("sever", 0.001, 0.05) {
         @Override
         public boolean idle() {
@@ -31,19 +29,12 @@ public record Sever(String from, String to) implements ExternalAction {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            Pair pair = Pairs.get(world, (from, to) -> !world.network().isSevered(from, to), i);
-            Sever one = new Sever(pair.from(), pair.to());
+            Sever one = LinkAction.onLink(world, (from, to) -> !world.network().isSevered(from, to), i, Sever::new);
             return one.leavesCore(world) ? one : null;
         }
     };
-    public static final FaultKind KIND = new FaultKind(
-                    "sever",
-                    List.of(new Verb("sever n1 -> n2", (form, rest) -> {
-                        Pair ends = form.pair(rest);
-                        return new Sever(ends.from(), ends.to());
-                    })),
-                    List.of(MOVE))
-            .harsh();
+    public static final FaultKind KIND =
+            new FaultKind("sever", LinkAction.verb("sever", Sever::new), MOVE).harsh();
 
     private boolean leavesCore(World world) {
         Network network = world.network();
@@ -66,18 +57,13 @@ public record Sever(String from, String to) implements ExternalAction {
     }
 
     @Override
-    public List<String> nodes() {
-        return List.of(from, to);
-    }
-
-    @Override
     public List<Event> milderForms() {
         return List.of(new PartitionFault.Cut(from, to), new Reset(from, to));
     }
 
     @Override
-    public boolean possible(World world) {
-        return Pairs.is(world, from, to, (one, other) -> !world.network().isSevered(one, other));
+    public boolean possible(Network network, Node source, Node target) {
+        return !network.isSevered(source, target);
     }
 
     @Override

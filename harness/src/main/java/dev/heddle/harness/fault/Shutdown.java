@@ -6,7 +6,6 @@ import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.NodeProcess;
 import dev.heddle.harness.world.World;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
@@ -27,8 +26,8 @@ public record Shutdown(String node) implements NodeAction {
             return new Shutdown(world.nodeThatIs(true, i).name());
         }
     };
-    public static final FaultKind KIND = new FaultKind(
-            "shutdown", List.of(new Verb("shutdown n1", (form, rest) -> new Shutdown(form.name(rest)))), List.of(MOVE));
+    public static final FaultKind KIND =
+            new FaultKind("shutdown", new Verb("shutdown n1", (form, rest) -> new Shutdown(form.name(rest))), MOVE);
 
     private static boolean canShutDown(Node node) {
         return node.handle() instanceof NodeProcess;

@@ -7,7 +7,6 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,8 +37,7 @@ public record Skew(String node, long aheadMillis) implements NodeAction {
             return one.possible(world) ? one : null;
         }
     };
-    public static final FaultKind KIND =
-            new FaultKind("skew", List.of(new Verb("skew n1 +500ms", Skew::read)), List.of(MOVE)).harsh();
+    public static final FaultKind KIND = new FaultKind("skew", new Verb("skew n1 +500ms", Skew::read), MOVE).harsh();
 
     private static Event read(Form form, String rest) {
         Matcher matcher = REST.matcher(rest);

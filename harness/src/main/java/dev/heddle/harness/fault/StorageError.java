@@ -8,7 +8,6 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Injects a disk error that happens once, at the node's next read, write or crash. */
@@ -31,9 +30,8 @@ public record StorageError(String node, DiskError error) implements NodeAction {
             return one.possible(world) ? one : null;
         }
     };
-    public static final FaultKind KIND = new FaultKind(
-                    "storage", List.of(new Verb("storage-error n1 write", StorageError::read)), List.of(MOVE))
-            .harsh();
+    public static final FaultKind KIND =
+            new FaultKind("storage", new Verb("storage-error n1 write", StorageError::read), MOVE).harsh();
 
     private static Event read(Form form, String rest) {
         int space = rest.indexOf(' ');

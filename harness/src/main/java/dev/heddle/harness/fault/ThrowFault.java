@@ -9,7 +9,6 @@ import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.Match;
 import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Throws an exception instead of running a handler. The delivery is lost, and supervision handles the exception. */
@@ -28,10 +27,7 @@ public record ThrowFault(Handover during) implements HandoverFault {
         }
     };
     public static final FaultKind KIND = new FaultKind(
-                    "exception",
-                    List.of(new Verb("throw n1 during deliver n2 -> n1 MESSAGE #1", ThrowFault::read)),
-                    List.of(MOVE))
-            .harsh();
+            "exception", new Verb("throw n1 during deliver n2 -> n1 MESSAGE #1", ThrowFault::read), MOVE).harsh();
 
     private static Event read(Form form, String rest) {
         int during = rest.indexOf(DURING);

@@ -52,8 +52,7 @@ interface TimedNodeFault extends NodeAction {
                 return factory.of(world.nodeThatIs(true, i).name(), millis);
             }
         };
-        return new FaultKind(
-                verb, List.of(new Verb(verb + " n1 3s", (form, rest) -> read(form, rest, factory))), List.of(move));
+        return new FaultKind(verb, new Verb(verb + " n1 3s", (form, rest) -> read(form, rest, factory)), move);
     }
 
     private static Event read(Form form, String rest, Factory factory) {

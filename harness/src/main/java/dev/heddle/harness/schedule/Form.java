@@ -3,6 +3,7 @@ package dev.heddle.harness.schedule;
 import dev.heddle.harness.schedule.Event.Envelope;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,9 +18,6 @@ public record Form(String example) {
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9})?s");
     private static final int DECIMALS = 9;
 
-    /** The names in {@code n1 -> n2}. */
-    public record Pair(String from, String to) {}
-
     /** A timer or task of an actor. */
     public record Owned(String owner, String name, int occurrence) {}
 
@@ -31,13 +29,13 @@ public record Form(String example) {
         return text;
     }
 
-    /** Parses {@code n1 -> n2}. */
-    public Pair pair(String text) {
+    /** Parses {@code n1 -> n2}, and passes both names to the factory. */
+    public <T> T pair(String text, BiFunction<String, String, T> factory) {
         int arrow = text.indexOf(ARROW);
         if (arrow < 0) {
             throw mismatch();
         }
-        return new Pair(name(text.substring(0, arrow)), name(text.substring(arrow + ARROW.length())));
+        return factory.apply(name(text.substring(0, arrow)), name(text.substring(arrow + ARROW.length())));
     }
 
     /** Parses {@code n1 -> n2 MESSAGE #1}. */
@@ -47,10 +45,8 @@ public record Form(String example) {
         if (hash <= space) {
             throw mismatch();
         }
-        Pair ends = pair(text.substring(0, space));
-        return new Envelope(
-                ends.from(), ends.to(), Escapes.unescape(text.substring(space + 1, hash)),
-                number(text.substring(hash + 2)));
+        return pair(text.substring(0, space), (from, to) -> new Envelope(
+                from, to, Escapes.unescape(text.substring(space + 1, hash)), number(text.substring(hash + 2))));
     }
 
     /** Returns the index at which the text begins in {@code n1 -> n2 TEXT}. */

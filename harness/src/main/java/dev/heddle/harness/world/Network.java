@@ -36,7 +36,7 @@ public final class Network {
     }
 
     /** Returns true if messages between two actors stay in order and are not lost. */
-    boolean keepsOrder() {
+    public boolean keepsOrder() {
         return fifo;
     }
 
