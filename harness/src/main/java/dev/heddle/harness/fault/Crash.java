@@ -11,12 +11,7 @@ import java.util.function.UnaryOperator;
 
 /** Crash of a node, which loses its volatile state and unsynced records. */
 public record Crash(String node) implements NodeAction {
-    private static final Move MOVE = new Move("crash", 0.0005, 0.025) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("crash", 0.0005, 0.025) {
         @Override
         public List<Event> insertions(List<String> nodes) {
             return nodes.stream().<Event>map(Crash::new).toList();

@@ -21,12 +21,7 @@ public record Delay(String from, String to, long micros) implements ExternalActi
     private static final double LONGEST_MICROS = 60_000_000;
     /** The longest delay within a node, where a message waits only for a processor. */
     private static final double LONGEST_WITHIN_MICROS = 100_000;
-    private static final Move MOVE = new Move("delay", 0.005, 0.5) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("delay", 0.005, 0.5) {
         @Override
         public int count(World world) {
             return world.simulated() ? world.size() * world.size() : 0;

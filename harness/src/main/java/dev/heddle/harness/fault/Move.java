@@ -36,14 +36,6 @@ public abstract class Move {
         return low == high ? low : rng.nextLogUniform(low, high);
     }
 
-    /**
-     * Returns true if the move could keep an idle system running forever, as crashes and recoveries could. Such a move
-     * is chosen only while a move other than a fault is possible.
-     */
-    public boolean idle() {
-        return false;
-    }
-
     /** Returns events that the minimizer may try to insert, because one such event can replace many others. */
     public List<Event> insertions(List<String> nodes) {
         return List.of();
@@ -67,5 +59,15 @@ public abstract class Move {
     /** Returns further actions that happen simultaneously with {@code first}, a result of {@link #at}. */
     public List<Action> atOnce(World world, Action first, Rng rng) {
         return List.of();
+    }
+
+    /**
+     * A move that could keep an idle system running forever, as crashes and recoveries could. It is chosen only while a
+     * move other than a fault is possible.
+     */
+    public abstract static class WhileBusy extends Move {
+        WhileBusy(String name, double low, double high) {
+            super(name, low, high);
+        }
     }
 }

@@ -9,12 +9,7 @@ import java.util.List;
 
 /** Several nodes crash at the same moment, as when a rack loses power. A schedule contains a {@link Crash} for each. */
 public final class Outage {
-    private static final Move MOVE = new Move("outage", 0.0005, 0.025) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("outage", 0.0005, 0.025) {
         @Override
         public int count(World world) {
             return world.upCount() < 2 ? 0 : world.upCount();

@@ -20,12 +20,7 @@ public final class PartitionFault {
     /** The maximum number of nodes that are assigned a side at random, so that the number of splits fits an int. */
     private static final int MAX_CHOSEN = 20;
 
-    private static final Move CUT = new Move("cut", 0.001, 0.05) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move CUT = new Move.WhileBusy("cut", 0.001, 0.05) {
         @Override
         public int count(World world) {
             return world.size() * (world.size() - 1) - world.network().cuts();
@@ -36,12 +31,7 @@ public final class PartitionFault {
             return LinkAction.onLink(world, (from, to) -> !world.network().isCut(from, to), i, Cut::new);
         }
     };
-    private static final Move SPLIT = new Move("split", 0.001, 0.05) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move SPLIT = new Move.WhileBusy("split", 0.001, 0.05) {
         @Override
         public int count(World world) {
             return world.size() < 2 ? 0 : (1 << Math.min(world.size() - 1, MAX_CHOSEN)) - 1;

@@ -16,12 +16,7 @@ import java.util.function.UnaryOperator;
  * leaves a majority of nodes connected both ways; schedules written by hand need not.
  */
 public record Sever(String from, String to) implements LinkAction {
-    private static final Move MOVE = new Move("sever", 0.001, 0.05) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("sever", 0.001, 0.05) {
         @Override
         public int count(World world) {
             return world.size() * (world.size() - 1) - world.network().severed();

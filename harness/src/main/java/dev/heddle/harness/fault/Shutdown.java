@@ -10,12 +10,7 @@ import java.util.function.UnaryOperator;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
 public record Shutdown(String node) implements NodeAction {
-    private static final Move MOVE = new Move("shutdown", 0.0005, 0.025) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("shutdown", 0.0005, 0.025) {
         @Override
         public int count(World world) {
             return world.upCount() > 0 && canShutDown(world.nodeThatIs(true, 0)) ? world.upCount() : 0;

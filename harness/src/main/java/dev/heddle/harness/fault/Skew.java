@@ -18,12 +18,7 @@ public record Skew(String node, long aheadMillis) implements NodeAction {
     /** The share of actions that correct a clock. */
     private static final double MENDED = 0.25;
 
-    private static final Move MOVE = new Move("skew", 0.001, 0.05) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("skew", 0.001, 0.05) {
         @Override
         public int count(World world) {
             return world.options().maxClockSkew().isZero() ? 0 : world.size();

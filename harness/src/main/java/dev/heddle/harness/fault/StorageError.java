@@ -13,12 +13,7 @@ import java.util.function.UnaryOperator;
 /** Injects a disk error that happens once, at the node's next read, write or crash. */
 public record StorageError(String node, DiskError error) implements NodeAction {
     private static final DiskError[] ERRORS = DiskError.values();
-    private static final Move MOVE = new Move("storage", 0.001, 0.05) {
-        @Override
-        public boolean idle() {
-            return true;
-        }
-
+    private static final Move MOVE = new Move.WhileBusy("storage", 0.001, 0.05) {
         @Override
         public int count(World world) {
             return world.size() * ERRORS.length;

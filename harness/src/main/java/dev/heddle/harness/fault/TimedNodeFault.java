@@ -33,13 +33,8 @@ interface TimedNodeFault extends NodeAction {
      */
     static FaultKind kind(
             String verb, double low, double high, long shortestMillis, Predicate<World> hasEffect, Factory factory) {
-        Move move = new Move(verb, low, high) {
+        Move move = new Move.WhileBusy(verb, low, high) {
             private static final double LONGEST_MILLIS = 60_000;
-
-            @Override
-            public boolean idle() {
-                return true;
-            }
 
             @Override
             public int count(World world) {

@@ -104,10 +104,10 @@ final class RandomStrategy implements Strategy {
         }
     }
 
-    /** Disables the {@linkplain Move#idle idle} moves for this step. */
+    /** Disables the moves that {@linkplain Move.WhileBusy need a busy system} for this step. */
     private void disableIdleMoves() {
         for (int i = 0; i < moves.length; i++) {
-            if (moves[i].move().idle()) {
+            if (moves[i].move() instanceof Move.WhileBusy) {
                 chances[i] = 0;
             }
         }
