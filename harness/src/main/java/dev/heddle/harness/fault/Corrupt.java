@@ -1,26 +1,21 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Corruption of a pending message, which is replaced by a variant. Variants are numbered from 1. */
 public record Corrupt(Envelope message, int variant) implements MessageFault {
     private static final String VARIANT = " variant ";
-    private static final Move MOVE = new AnyMessage("corrupt", 0.001, 0.1) {
-        @Override
-        Action to(Message message, Rng rng) {
-            int variants = message.corruptions().size();
-            return variants == 0 ? null : corruption(message, 1 + rng.nextInt(variants));
-        }
-    };
+    private static final Move MOVE = new AnyMessage("corrupt", 0.001, 0.1, (message, rng) -> {
+        int variants = message.corruptions().size();
+        return variants == 0 ? null : corruption(message, 1 + rng.nextInt(variants));
+    });
     /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
             "corrupt", new Verb("corrupt n1 -> n2 MESSAGE #1 variant 1", Corrupt::read), MOVE).byzantine();
@@ -36,7 +31,11 @@ public record Corrupt(Envelope message, int variant) implements MessageFault {
 
     private static Action corruption(Message message, int variant) {
         List<? extends Message> variants = message.corruptions();
-        return variant > variants.size() ? null : new Corruption(message, variant, variants.get(variant - 1));
+        if (variant > variants.size()) {
+            return null;
+        }
+        Message other = variants.get(variant - 1);
+        return new OnMessage(message, world -> world.corrupt(message, other), sent -> new Corrupt(sent, variant));
     }
 
     @Override
@@ -57,17 +56,5 @@ public record Corrupt(Envelope message, int variant) implements MessageFault {
     @Override
     public Action to(Message found) {
         return corruption(found, variant);
-    }
-
-    private record Corruption(Message message, int variant, Message other) implements Action {
-        @Override
-        public void applyTo(World world) {
-            world.corrupt(message, other);
-        }
-
-        @Override
-        public Event toEvent() {
-            return new Corrupt(message.envelope(), variant);
-        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.disk.DiskPoint.Operation;
 import dev.heddle.harness.disk.DiskPoint;
+import dev.heddle.harness.disk.DiskPoint.Operation;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
@@ -35,7 +35,7 @@ public record CrashPoint(Handover during, DiskPoint point) implements HandoverFa
                 count++;
             }
             Pending pending = FaultDuringDelivery.at(world, i);
-            return pending == null ? null : new Attempt(pending, new DiskPoint(operation, count));
+            return pending == null ? null : attempt(pending, new DiskPoint(operation, count));
         }
     };
 
@@ -70,25 +70,11 @@ public record CrashPoint(Handover during, DiskPoint point) implements HandoverFa
     @Override
     public Action find(World world, Match match) {
         Pending pending = pending(world, match);
-        return pending == null ? null : new Attempt(pending, point);
+        return pending == null ? null : attempt(pending, point);
     }
 
-    private static final class Attempt extends FaultDuringDelivery {
-        private final DiskPoint point;
-
-        Attempt(Pending pending, DiskPoint point) {
-            super(pending);
-            this.point = point;
-        }
-
-        @Override
-        boolean attempt(World world, Pending handedOver) {
-            return world.crashAt(point, handedOver);
-        }
-
-        @Override
-        Event intended(Handover handover) {
-            return new CrashPoint(handover, point);
-        }
+    private static Action attempt(Pending pending, DiskPoint point) {
+        return new FaultDuringDelivery(
+                pending, world -> world.crashAt(point, pending), during -> new CrashPoint(during, point));
     }
 }

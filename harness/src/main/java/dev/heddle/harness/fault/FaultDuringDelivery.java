@@ -11,20 +11,30 @@ import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.Run;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A delivery with a fault in its handler.
  *
  * <p>The handler may end before the fault happens. The step is then recorded as a plain delivery.
  */
-abstract class FaultDuringDelivery implements Action {
+final class FaultDuringDelivery implements Action {
     private static final Vocabulary HANDOVERS = new Vocabulary(List.of(Deliver.VERB, Fire.VERB, Run.VERB));
 
     private final Pending pending;
+    private final Predicate<World> attempt;
+    private final Function<Handover, Event> intended;
     private boolean failed;
 
-    FaultDuringDelivery(Pending pending) {
+    /**
+     * @param attempt performs the delivery, and returns true if the fault happened
+     * @param intended returns the event to record if the fault happens
+     */
+    FaultDuringDelivery(Pending pending, Predicate<World> attempt, Function<Handover, Event> intended) {
         this.pending = pending;
+        this.attempt = attempt;
+        this.intended = intended;
     }
 
     /** Returns the node that receives the delivery. */
@@ -66,20 +76,14 @@ abstract class FaultDuringDelivery implements Action {
         return world.tasks().get(task);
     }
 
-    /** Performs the delivery. Returns true if the fault happened. */
-    abstract boolean attempt(World world, Pending handedOver);
-
-    /** Returns the event to record if the fault happens. */
-    abstract Event intended(Handover handover);
-
     @Override
-    public final void applyTo(World world) {
-        failed = !attempt(world, pending);
+    public void applyTo(World world) {
+        failed = !attempt.test(world);
     }
 
     @Override
-    public final Event toEvent() {
+    public Event toEvent() {
         Handover handover = (Handover) pending.toEvent();
-        return failed ? handover : intended(handover);
+        return failed ? handover : intended.apply(handover);
     }
 }

@@ -1,8 +1,8 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.BlockedReason;
 import dev.heddle.harness.world.Deliver;
@@ -11,6 +11,9 @@ import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.ReplayableEvent;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A fault that the network inflicts on one message between two nodes. */
 interface MessageFault extends ReplayableEvent, Event.External {
@@ -49,24 +52,38 @@ interface MessageFault extends ReplayableEvent, Event.External {
         return BlockedReason.ofMessage(message(), world);
     }
 
-    /** Generates the fault for one of the messages that could be delivered next. */
-    abstract class AnyMessage extends Move {
-        AnyMessage(String name, double low, double high) {
-            super(name, low, high);
+    /** The fault of a pending message. Creates its event only on request, because that needs the message's text. */
+    record OnMessage(Message message, Consumer<World> effect, Function<Envelope, Event> event) implements Action {
+        @Override
+        public void applyTo(World world) {
+            effect.accept(world);
         }
 
-        /** Returns the action for a message, or null if it is not possible. */
-        abstract Action to(Message message, Rng rng);
+        @Override
+        public Event toEvent() {
+            return event.apply(message.envelope());
+        }
+    }
+
+    /** Generates the fault for one of the messages that could be delivered next. */
+    final class AnyMessage extends Move {
+        private final BiFunction<Message, Rng, Action> action;
+
+        /** @param action returns the action for a message, or null if it is not possible */
+        AnyMessage(String name, double low, double high, BiFunction<Message, Rng, Action> action) {
+            super(name, low, high);
+            this.action = action;
+        }
 
         @Override
-        public final int count(World world) {
+        public int count(World world) {
             return world.network().messageCount();
         }
 
         @Override
-        public final Action at(World world, int i, Rng rng) {
+        public Action at(World world, int i, Rng rng) {
             Message message = world.network().message(i);
-            return message.exposed() ? to(message, rng) : null;
+            return message.exposed() ? action.apply(message, rng) : null;
         }
     }
 }

@@ -19,7 +19,7 @@ public final class ServiceFault {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new ThrowFault.Attempt(calls(world).get(i));
+            return ThrowFault.attempt(calls(world).get(i));
         }
     };
     public static final FaultKind KIND = new FaultKind("service", List.of(), List.of(MOVE)).harsh();

@@ -23,7 +23,7 @@ public record ThrowFault(Handover during) implements HandoverFault {
         @Override
         public Action at(World world, int i, Rng rng) {
             Pending pending = FaultDuringDelivery.at(world, i);
-            return pending == null ? null : new Attempt(pending);
+            return pending == null ? null : attempt(pending);
         }
     };
     public static final FaultKind KIND = new FaultKind(
@@ -56,22 +56,10 @@ public record ThrowFault(Handover during) implements HandoverFault {
     @Override
     public Action find(World world, Match match) {
         Pending pending = pending(world, match);
-        return pending == null ? null : new Attempt(pending);
+        return pending == null ? null : attempt(pending);
     }
 
-    static final class Attempt extends FaultDuringDelivery {
-        Attempt(Pending pending) {
-            super(pending);
-        }
-
-        @Override
-        boolean attempt(World world, Pending handedOver) {
-            return world.throwInto(handedOver);
-        }
-
-        @Override
-        Event intended(Handover handover) {
-            return new ThrowFault(handover);
-        }
+    static Action attempt(Pending pending) {
+        return new FaultDuringDelivery(pending, world -> world.throwInto(pending), ThrowFault::new);
     }
 }
