@@ -14,17 +14,23 @@ import java.util.List;
  * messages to a node that is down or over a cut link wait.
  */
 public final class Network {
+    /** The state of a link. A cut link can be healed, a severed link cannot. */
+    private enum LinkState { UP, CUT, SEVERED }
+
     private final boolean fifo;
-    private final Links links;
+    /** The state of each link, by the indexes of its nodes. */
+    private final LinkState[][] links;
     private final List<Channel> channels = new ArrayList<>();
     private Channel[] active = new Channel[32];
     private int activeCount;
+    private int cuts;
+    private int severed;
     /** The number of messages that can be delivered now, or -1 if it has to be counted again. */
     private int messageCount;
 
     Network(NetworkKind kind, int nodes) {
         fifo = kind == NetworkKind.FIFO;
-        links = new Links(nodes);
+        links = new LinkState[nodes][nodes];
     }
 
     void clear() {
@@ -32,7 +38,11 @@ public final class Network {
         Arrays.fill(active, 0, activeCount, null);
         activeCount = 0;
         messageCount = -1;
-        links.clear();
+        for (LinkState[] outgoing : links) {
+            Arrays.fill(outgoing, LinkState.UP);
+        }
+        cuts = 0;
+        severed = 0;
     }
 
     /** Returns true if messages between two actors stay in order and are not lost. */
@@ -92,24 +102,24 @@ public final class Network {
         return active[c].get(left);
     }
 
-    /** Returns the number of links that are cut. */
+    /** Returns the number of links that are cut, including severed ones. */
     public int cuts() {
-        return links.cuts();
+        return cuts;
     }
 
     /** Returns the number of links that are severed. */
     public int severed() {
-        return links.severed();
+        return severed;
     }
 
     /** Returns true if messages from one node do not reach the other. */
     public boolean isCut(Node from, Node to) {
-        return links.isCut(from, to);
+        return links[from.index()][to.index()] != LinkState.UP;
     }
 
     /** Returns true if the link is cut for good. */
     public boolean isSevered(Node from, Node to) {
-        return links.isSevered(from, to);
+        return links[from.index()][to.index()] == LinkState.SEVERED;
     }
 
     /** Returns true if the link is cut and can be healed. */
@@ -152,27 +162,37 @@ public final class Network {
 
     /** Cuts the link from one node to another. */
     public void cut(Node from, Node to) {
-        if (links.cut(from, to)) {
+        if (from != to && !isCut(from, to)) {
+            links[from.index()][to.index()] = LinkState.CUT;
+            cuts++;
             breakConnection(from, to);
         }
     }
 
     /** Cuts the link from one node to another for good. */
     public void sever(Node from, Node to) {
-        links.sever(from, to);
         cut(from, to);
+        if (isHealable(from, to)) {
+            links[from.index()][to.index()] = LinkState.SEVERED;
+            severed++;
+        }
     }
 
     /** Heals the link from one node to another, unless it is severed. */
     public void heal(Node from, Node to) {
-        if (links.heal(from, to)) {
+        if (isHealable(from, to)) {
+            links[from.index()][to.index()] = LinkState.UP;
+            cuts--;
             refresh();
         }
     }
 
     /** Heals every link that is not severed. */
     public void healAll() {
-        links.healAll();
+        for (LinkState[] outgoing : links) {
+            Arrays.setAll(outgoing, to -> outgoing[to] == LinkState.CUT ? LinkState.UP : outgoing[to]);
+        }
+        cuts = severed;
         refresh();
     }
 
@@ -245,7 +265,7 @@ public final class Network {
     }
 
     private boolean cutOff(Channel c) {
-        return links.cuts() > 0 && c.from().node() != null && c.crossing() && isCut(c.from().node(), c.to().node());
+        return cuts > 0 && c.from().node() != null && c.crossing() && isCut(c.from().node(), c.to().node());
     }
 
     private void activate(Channel channel) {
