@@ -1,7 +1,9 @@
 package dev.heddle.harness.audit;
 
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Guesses the cause of a difference between two recorded lines. */
 final class Suspects {
@@ -24,38 +26,25 @@ final class Suspects {
     private Suspects() {}
 
     static List<String> of(String first, String second, List<String> afterFirst, List<String> afterSecond) {
-        List<String> suspects = new ArrayList<>();
         if (first == null || second == null) {
-            suspects.add(STATIC);
-            suspects.add(ORDER);
-            return suspects;
-        }
-        if (afterSecond.contains(first) && afterFirst.contains(second)) {
-            suspects.add(ORDER);
+            return List.of(STATIC, ORDER);
         }
         String a = differing(first, second);
         String b = differing(second, first);
-        if (!suspects.contains(ORDER) && permuted(a, b)) {
+        Set<String> suspects = new LinkedHashSet<>();
+        if (afterSecond.contains(first) && afterFirst.contains(second) || permuted(a, b)) {
             suspects.add(ORDER);
         }
         if (number(a, 10) && number(b, 10)) {
-            suspects.add(CLOCK);
-            suspects.add(RANDOM);
+            suspects.addAll(List.of(CLOCK, RANDOM));
         } else if (a.matches("[0-9a-f]{5,16}") && b.matches("[0-9a-f]{5,16}")) {
-            suspects.add(HASH);
-            suspects.add(CLOCK);
+            suspects.addAll(List.of(HASH, CLOCK));
         } else if (number(a, 1) && number(b, 1)) {
-            suspects.add(RANDOM);
-            suspects.add(STATIC);
-            suspects.add(CLOCK);
-            suspects.add(HASH);
+            suspects.addAll(List.of(RANDOM, STATIC, CLOCK, HASH));
         }
-        for (String other : List.of(ORDER, STATIC, HASH, RANDOM)) {
-            if (suspects.size() < 3 && !suspects.contains(other)) {
-                suspects.add(other);
-            }
-        }
-        return suspects;
+        int count = Math.max(suspects.size(), 3);
+        suspects.addAll(List.of(ORDER, STATIC, HASH));
+        return suspects.stream().limit(count).toList();
     }
 
     /** Returns the part of a line that differs from the other line, widened to whole words. */
@@ -85,7 +74,6 @@ final class Suspects {
     }
 
     private static boolean permuted(String a, String b) {
-        return a.length() > 1 && a.length() == b.length() && !a.equals(b)
-                && java.util.Arrays.equals(a.chars().sorted().toArray(), b.chars().sorted().toArray());
+        return !a.equals(b) && Arrays.equals(a.chars().sorted().toArray(), b.chars().sorted().toArray());
     }
 }

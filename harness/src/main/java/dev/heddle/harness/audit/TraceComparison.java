@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,12 +57,7 @@ public final class TraceComparison {
         }
     }
 
-    private static List<String> rest(BufferedReader reader) throws IOException {
-        List<String> lines = new ArrayList<>();
-        String line;
-        while (lines.size() < LOOKAHEAD && (line = reader.readLine()) != null) {
-            lines.add(line);
-        }
-        return lines;
+    private static List<String> rest(BufferedReader reader) {
+        return reader.lines().limit(LOOKAHEAD).toList();
     }
 }

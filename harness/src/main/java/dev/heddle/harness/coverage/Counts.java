@@ -26,11 +26,7 @@ final class Counts {
     }
 
     private void add(String one, String other, long number, long first) {
-        Map<String, Count> own = counts.get(one);
-        if (own == null) {
-            own = new HashMap<>();
-            counts.put(one, own);
-        }
+        Map<String, Count> own = counts.computeIfAbsent(one, key -> new HashMap<>());
         Count count = own.get(other);
         if (count == null) {
             own.put(other, new Count(number, first));
@@ -45,17 +41,17 @@ final class Counts {
                 own.forEach((other, count) -> add(one, other, count.number, count.first)));
     }
 
-    /** Returns one row per key, sorted: both parts of the key, the count, and the first execution. */
-    List<List<String>> rows() {
+    /** Returns one row per key, sorted: the group, both parts of the key, the count, and the first execution. */
+    List<List<String>> rows(String group) {
         List<List<String>> rows = new ArrayList<>();
         new TreeMap<>(counts).forEach((one, own) -> new TreeMap<>(own).forEach((other, count) ->
-                rows.add(List.of(one, other, Long.toString(count.number), Long.toString(count.first)))));
+                rows.add(List.of(group, one, other, Long.toString(count.number), Long.toString(count.first)))));
         return rows;
     }
 
     /** Merges a row in the format of {@link #rows}. */
     void addRow(List<String> row) {
-        add(row.get(0), row.get(1), Long.parseLong(row.get(2)), Long.parseLong(row.get(3)));
+        add(row.get(1), row.get(2), Long.parseLong(row.get(3)), Long.parseLong(row.get(4)));
     }
 
     SortedMap<String, SortedMap<String, Long>> sorted() {

@@ -5,7 +5,6 @@ import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -38,10 +37,7 @@ public final class Coverage {
      * @param number the execution's number, higher than those before
      */
     public void begin(World world, long number) {
-        if (modes.length != world.size()) {
-            modes = new String[world.size()];
-        }
-        Arrays.fill(modes, null);
+        modes = new String[world.size()];
         execution = number;
     }
 
@@ -58,7 +54,8 @@ public final class Coverage {
             events.add(kind, "", execution);
         }
         if (acted >= 0) {
-            String after = mode(world, acted);
+            NodeView view = world.view(acted);
+            String after = view == null ? null : view.mode();
             if (before != null && after != null && !after.equals(before)) {
                 transitions.add(before + " -> " + after, kind, execution);
             }
@@ -75,12 +72,6 @@ public final class Coverage {
         return space < 0 ? line : line.substring(0, space);
     }
 
-    private static String mode(World world, int index) {
-        Node node = world.nodes().get(index);
-        NodeView view = node.up() ? world.view(index) : null;
-        return view == null ? null : view.mode();
-    }
-
     /** Adds the counts of other executions. */
     public void add(Coverage other) {
         messages.addAll(other.messages);
@@ -92,17 +83,13 @@ public final class Coverage {
     /** Returns all counts as rows of texts, which {@link #addRow} reads. */
     public List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
-        groups().forEach((group, counts) -> counts.rows().forEach(row -> {
-            List<String> named = new ArrayList<>(List.of(group));
-            named.addAll(row);
-            rows.add(named);
-        }));
+        groups().forEach((group, counts) -> rows.addAll(counts.rows(group)));
         return rows;
     }
 
     /** Merges a row in the format of {@link #rows}. */
     public void addRow(List<String> row) {
-        groups().get(row.get(0)).addRow(row.subList(1, row.size()));
+        groups().get(row.get(0)).addRow(row);
     }
 
     private SortedMap<String, Counts> groups() {

@@ -5,12 +5,10 @@ import java.util.Arrays;
 /**
  * The growth of coverage over the executions of a campaign. It does not depend on the number of workers, unless the
  * campaign ended with a find.
+ *
+ * <p>Each component lists the executions in which something was first covered, in any order.
  */
-public final class Growth {
-    private final long[] messages;
-    private final long[] meetings;
-    private final long[] transitions;
-
+public record Growth(long[] messages, long[] meetings, long[] transitions) {
     /**
      * The coverage of the first executions.
      *
@@ -21,19 +19,6 @@ public final class Growth {
      */
     public record Point(long executions, int messages, int meetings, int transitions) {}
 
-    /** Each argument lists the executions in which something was first covered, in any order. */
-    Growth(long[] messages, long[] meetings, long[] transitions) {
-        this.messages = sorted(messages);
-        this.meetings = sorted(meetings);
-        this.transitions = sorted(transitions);
-    }
-
-    private static long[] sorted(long[] values) {
-        long[] copy = values.clone();
-        Arrays.sort(copy);
-        return copy;
-    }
-
     /** Returns the coverage after a number of executions. */
     public Point at(long executions) {
         return new Point(executions, below(messages, executions), below(meetings, executions),
@@ -41,16 +26,6 @@ public final class Growth {
     }
 
     private static int below(long[] values, long bound) {
-        int low = 0;
-        int high = values.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (values[middle] < bound) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return (int) Arrays.stream(values).filter(value -> value < bound).count();
     }
 }

@@ -13,8 +13,6 @@ import java.util.List;
  * Creates the folders of runs. Each file is written under a temporary name and then renamed, so it is never incomplete.
  */
 public final class RunDirectory {
-    private static final int MAX_SAME_NAME = 1_000_000;
-
     private RunDirectory() {}
 
     /**
@@ -25,7 +23,7 @@ public final class RunDirectory {
         String name = fileName(target) + "-"
                 + (bugs.isEmpty() ? "none" : fileName(String.join("+", bugs))) + "-" + seed;
         Files.createDirectories(out);
-        for (int i = 1; i <= MAX_SAME_NAME; i++) {
+        for (int i = 1; ; i++) {
             Path candidate = out.resolve(i == 1 ? name : name + "-" + i);
             try {
                 return Files.createDirectory(candidate);
@@ -33,7 +31,6 @@ public final class RunDirectory {
                 // The next number is tried.
             }
         }
-        throw new IOException("there are " + MAX_SAME_NAME + " runs called " + name + " in " + out);
     }
 
     /** Writes a file atomically. Pipes, links and other special files are written directly. */

@@ -4,6 +4,7 @@ import dev.heddle.harness.world.Handover;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The record of one execution, which traces, explanations, reports, exports and the debugger render.
@@ -62,10 +63,7 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
 
     /** Returns true if both executions have equal steps, ignoring log lines. */
     public boolean sameAs(ExecutionRecord other) {
-        boolean same = steps.size() == other.steps.size();
-        for (int i = 0; same && i < steps.size(); i++) {
-            same = steps.get(i).sameAs(other.steps.get(i));
-        }
-        return same;
+        return steps.size() == other.steps.size()
+                && IntStream.range(0, steps.size()).allMatch(i -> steps.get(i).sameAs(other.steps.get(i)));
     }
 }

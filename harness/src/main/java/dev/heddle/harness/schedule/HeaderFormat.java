@@ -1,9 +1,7 @@
 package dev.heddle.harness.schedule;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -94,7 +92,7 @@ final class HeaderFormat {
         return new Header(
                 value("target"),
                 (int) number("nodes", 1, MAX_NODES),
-                choice("network", NetworkKind.values(), NetworkKind.FIFO),
+                network(),
                 number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
                 words("bugs").stream().map(Escapes::unescape).toList(),
                 options(),
@@ -121,19 +119,12 @@ final class HeaderFormat {
         throw bad(key, "a whole number from " + low + " to " + high);
     }
 
-    private <E extends Enum<E>> E choice(String key, E[] values, E absent) throws ScheduleException {
-        if (!lines.containsKey(key)) {
-            return absent;
+    private NetworkKind network() throws ScheduleException {
+        List<String> ids = Stream.of(NetworkKind.values()).map(NetworkKind::id).toList();
+        if (!ids.contains(value("network"))) {
+            throw bad("network", "one of " + String.join(", ", ids));
         }
-        List<String> ids = new ArrayList<>();
-        for (E e : values) {
-            String id = e.name().toLowerCase(Locale.ROOT);
-            if (id.equals(value(key))) {
-                return e;
-            }
-            ids.add(id);
-        }
-        throw bad(key, "one of " + String.join(", ", ids));
+        return NetworkKind.values()[ids.indexOf(value("network"))];
     }
 
     private Timing timing() throws ScheduleException {

@@ -17,7 +17,6 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** The facts that {@link ObjectText} needs about a class: how to read its contents, and whether it is mutable. */
 final class ObjectType {
@@ -142,7 +141,7 @@ final class ObjectType {
     /** Returns a function that reads the elements of a collection, or null for other classes. */
     private static Function<Object, Parts> elements(Class<?> type) {
         if (type.isArray()) {
-            return array -> array(array, Array.getLength(array));
+            return array -> Parts.of(LIST, Array.getLength(array), i -> Array.get(array, i));
         } else if (Collection.class.isAssignableFrom(type)) {
             boolean ordered = !Set.class.isAssignableFrom(type) || isOneOf(
                     type, SortedSet.class, LinkedHashSet.class, EnumSet.class);
@@ -165,12 +164,8 @@ final class ObjectType {
     }
 
     private static Parts elements(Form form, Collection<?> collection, Function<Object, Object> shown) {
-        return Parts.of(form, collection.size(), collection.iterator(), shown);
-    }
-
-    private static Parts array(Object array, int length) {
-        Iterator<Object> elements = IntStream.range(0, length).mapToObj(i -> Array.get(array, i)).iterator();
-        return Parts.of(LIST, length, elements, element -> element);
+        Iterator<?> elements = collection.iterator();
+        return Parts.of(form, collection.size(), i -> shown.apply(elements.next()));
     }
 
     private static Parts entry(Object entry) {

@@ -1,9 +1,8 @@
 package dev.heddle.harness.schedule;
 
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** The fields or elements of an object, with their format. */
 record Parts(Form form, Object[] values) {
@@ -30,15 +29,15 @@ record Parts(Form form, Object[] values) {
         }
     }
 
-    /** Returns the first elements of a collection, followed by a count of the omitted elements. */
-    static Parts of(Form form, int size, Iterator<?> elements, Function<Object, Object> shown) {
+    /** Returns the first elements of a collection, read in order and followed by a count of the omitted elements. */
+    static Parts of(Form form, int size, IntFunction<Object> element) {
         if (form.sorted() && size > MAX_ELEMENTS) {
             // Iteration order differs between JVMs, so show only the size.
             return new Parts(form, new Object[] {"… " + size + " elements"});
         }
         Object[] values = new Object[Math.min(size, MAX_ELEMENTS + 1)];
         for (int i = 0; i < values.length; i++) {
-            values[i] = i == MAX_ELEMENTS ? "… " + (size - MAX_ELEMENTS) + " more" : shown.apply(elements.next());
+            values[i] = i == MAX_ELEMENTS ? "… " + (size - MAX_ELEMENTS) + " more" : element.apply(i);
         }
         return new Parts(form, values);
     }

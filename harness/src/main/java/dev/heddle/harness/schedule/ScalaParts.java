@@ -1,8 +1,8 @@
 package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.schedule.Parts.Form;
-import java.util.Iterator;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -73,8 +73,8 @@ final class ScalaParts {
                 Form own = new Form(call(type, prefix, object) + "(", ", ", ")");
                 form[0] = ordered ? own : own.asSorted();
             }
-            Iterator<Object> elements = iterator(iterable, object);
-            return Parts.of(form[0], (int) call(iterable, "size", object), elements, map ? ScalaParts::pair : e -> e);
+            Supplier<Object> next = iterator(iterable, object);
+            return Parts.of(form[0], (int) call(iterable, "size", object), i -> map ? pair(next.get()) : next.get());
         };
     }
 
@@ -82,20 +82,10 @@ final class ScalaParts {
         return new Parts(PAIR, elements(implementing(tuple.getClass(), "scala.Product"), tuple));
     }
 
-    private static Iterator<Object> iterator(Class<?> iterable, Object object) {
+    private static Supplier<Object> iterator(Class<?> iterable, Object object) {
         Object scala = call(iterable, "iterator", object);
         Class<?> type = implementing(scala.getClass(), "scala.collection.Iterator");
-        return new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return (boolean) call(type, "hasNext", scala);
-            }
-
-            @Override
-            public Object next() {
-                return call(type, "next", scala);
-            }
-        };
+        return () -> call(type, "next", scala);
     }
 
     private static Object call(Class<?> type, String method, Object object) {
