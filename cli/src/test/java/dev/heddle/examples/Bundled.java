@@ -17,6 +17,7 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -204,7 +205,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         Preferences wants = target.preferences();
         Header h = header;
         Header own = new Header(
-                h.target(), h.nodes(), h.network(), seed, h.bugs(), h.targetOptions(), h.timing(), "");
+                h.target(), h.nodes(), h.network(), seed, h.bugs(), h.targetOptions(), h.timing(), Checks.DEFAULT, "");
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), wants.commands(), faults(target), wants.weights());
         return new Campaign(() -> target(h.nodes()), new CampaignOptions(

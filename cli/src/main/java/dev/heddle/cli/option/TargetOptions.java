@@ -1,5 +1,6 @@
 package dev.heddle.cli.option;
 
+import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
@@ -85,7 +86,7 @@ public final class TargetOptions {
             throw new UsageException("--nodes must be from 1 to " + MAX_NODES + ", was " + nodes);
         }
         return new Header(
-                target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), "");
+                target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), Checks.DEFAULT, "");
     }
 
     /** Returns the header of a schedule. Rejects the options that would have configured its target. */

@@ -1,7 +1,6 @@
 package dev.heddle.harness.schedule;
 
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,23 +27,15 @@ public record Header(
         Timing timing,
         Checks checks,
         String violation) {
-
     public Header {
         bugs = List.copyOf(bugs);
         targetOptions = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(targetOptions));
     }
 
-    /** Creates a header with the default checks. */
-    public Header(
-            String target, int nodes, NetworkKind network, long seed, List<String> bugs,
-            SortedMap<String, String> targetOptions, Timing timing, String violation) {
-        this(target, nodes, network, seed, bugs, targetOptions, timing, Checks.DEFAULT, violation);
-    }
-
     /** Creates a header with a FIFO network, asynchronous timing, no bugs, no options and no violation. */
     public static Header of(String target, int nodes, long seed) {
-        return new Header(
-                target, nodes, NetworkKind.FIFO, seed, List.of(), new TreeMap<>(Map.of()), Timing.ASYNCHRONOUS, "");
+        return new Header(target, nodes, NetworkKind.FIFO, seed, List.of(), new TreeMap<>(), Timing.ASYNCHRONOUS,
+                Checks.DEFAULT, "");
     }
 
     /** Returns the same header with another violation's shape; empty removes it. */

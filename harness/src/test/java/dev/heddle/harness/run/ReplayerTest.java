@@ -64,8 +64,7 @@ class ReplayerTest {
                         seed,
                         Strategies.all().get(0).create(settings, new Rng(seed)),
                         new TraceWriter(found::add));
-                Header header = new Header(
-                        "toy", 3, network, seed, List.of(), new java.util.TreeMap<>(), timing, "");
+                Header header = Header.of("toy", 3, seed).withNetwork(network).withTiming(timing);
                 Schedule schedule = new Schedule(header, coordinator.world().history().events());
                 String text = ScheduleFormat.write(schedule);
                 all.append(text);

@@ -140,6 +140,7 @@ class ScheduleFormatTest {
                 bugs,
                 options,
                 rng.chance(0.5) ? Timing.ASYNCHRONOUS : Timing.ORDERED,
+                Checks.DEFAULT,
                 NastyTexts.draw(rng));
         List<Event> events = new ArrayList<>();
         for (int i = rng.nextInt(5); i > 0; i--) {
