@@ -206,12 +206,8 @@ public final class Campaign {
 
     /** Returns a worker that is still running, or null. */
     private Worker awaited(Set<Worker> hanging) {
-        for (Worker worker : workers) {
-            if (worker.isAlive() && !hanging.contains(worker)) {
-                return worker;
-            }
-        }
-        return null;
+        return workers.stream().filter(worker -> worker.isAlive() && !hanging.contains(worker)).findFirst()
+                .orElse(null);
     }
 
     private void join(Worker worker) {

@@ -7,7 +7,6 @@ import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
@@ -102,17 +101,12 @@ final class Worker extends Thread {
             return new Find(campaign.upcoming(), outcome, new Schedule(h, List.of()));
         }
         try {
-            return new Find(current, outcome, schedule(outcome, h));
+            Header own = h.withSeed(coordinator.world().seed())
+                    .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
+            return new Find(current, outcome, new Schedule(own, coordinator.events()));
         } catch (HookError unwritable) {
             return new Find(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
-    }
-
-    private Schedule schedule(Outcome outcome, Header h) {
-        List<Event> events = coordinator.events();
-        Header own = h.withSeed(coordinator.world().seed())
-                .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
-        return new Schedule(own, events);
     }
 
     /** Returns the current execution as a find. Leaves out the events if creating their texts hangs as well. */

@@ -2,7 +2,6 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.schedule.Escapes;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Form.Owned;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -11,33 +10,23 @@ import java.util.function.UnaryOperator;
  * A timer expires while its actor is busy or has messages to handle. The timer can no longer be cancelled, and its own
  * message waits in the mailbox until a {@link Fire} of the same timer.
  */
-public record Expire(String owner, String timer, int occurrence) implements ReplayableEvent {
-    public static final Verb VERB = new Verb("expire n1 TIMER #1", (form, rest) -> {
-        Owned owned = form.owned(rest, " #");
-        return new Expire(owned.owner(), owned.name(), owned.occurrence());
-    });
-
-    private Expire(Fire fire) {
-        this(fire.owner(), fire.timer(), fire.occurrence());
-    }
-
-    private Fire fire() {
-        return new Fire(owner, timer, occurrence);
-    }
+public record Expire(Fire fire) implements ReplayableEvent {
+    public static final Verb VERB = new Verb("expire n1 TIMER #1", (form, rest) -> new Expire(Fire.read(form, rest)));
 
     @Override
     public String line() {
-        return "expire " + owner + " " + Escapes.escape(timer) + " #" + occurrence;
+        return "expire " + fire.owner() + " " + Escapes.escape(fire.timer()) + " #" + fire.occurrence();
     }
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return "the timer " + shown.apply(timer) + " of " + owner + " expires, and its message waits in the mailbox";
+        return "the timer " + shown.apply(fire.timer()) + " of " + fire.owner()
+                + " expires, and its message waits in the mailbox";
     }
 
     @Override
     public List<String> nodes() {
-        return fire().nodes();
+        return fire.nodes();
     }
 
     @Override
@@ -47,13 +36,13 @@ public record Expire(String owner, String timer, int occurrence) implements Repl
 
     @Override
     public Action find(World world, Match match) {
-        Timer found = match.pick(world.timersOf(owner), timer, occurrence);
+        Timer found = match.pick(world.timersOf(fire.owner()), fire.timer(), fire.occurrence());
         return found == null || found.owner().barrier != null ? null : new Expiry(found);
     }
 
     @Override
     public String hindrance(World world) {
-        return fire().hindrance(world);
+        return fire.hindrance(world);
     }
 
     /** The expiry of one timer. */

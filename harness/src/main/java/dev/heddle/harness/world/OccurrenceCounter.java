@@ -24,14 +24,14 @@ final class OccurrenceCounter {
     /** Assigns occurrence numbers up to and including {@code pending}. */
     void number(Pending pending) {
         Deque<Pending> unnumbered = new ArrayDeque<>();
-        for (Pending p = pending; p != null && !p.numbered(); p = p.previousOnLine()) {
+        for (Pending p = pending; p != null && p.occurrence == 0; p = p.previous) {
             unnumbered.push(p);
         }
         if (counts == null) {
             counts = new HashMap<>();
         }
         for (Pending p : unnumbered) {
-            p.number(counts.merge(p.text(), 1, Integer::sum));
+            p.occurrence = counts.merge(p.text(), 1, Integer::sum);
         }
     }
 

@@ -14,9 +14,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     private final Endpoint receiver;
     /** The counter that assigns the occurrence, or null before {@link #join}. */
     private OccurrenceCounter line;
-    private Pending previousOnLine;
     private String text;
-    private int occurrence;
+    /** The previous message, timer or task of the same counter, or null. */
+    Pending previous;
+    /** 0 until the counter has assigned it. */
+    int occurrence;
     /** The position among everything created in the execution. */
     long serial;
     /** The time at which it arrives, in nanoseconds; only in simulated time. */
@@ -83,7 +85,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
                             + text() + "'");
         }
         line = own;
-        previousOnLine = own.follow(this);
+        previous = own.follow(this);
     }
 
     /** Returns the 1-based occurrence of this text in its counter, in creation order. */
@@ -92,17 +94,5 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
             line.number(this);
         }
         return occurrence;
-    }
-
-    final boolean numbered() {
-        return occurrence > 0;
-    }
-
-    final void number(int own) {
-        occurrence = own;
-    }
-
-    final Pending previousOnLine() {
-        return previousOnLine;
     }
 }

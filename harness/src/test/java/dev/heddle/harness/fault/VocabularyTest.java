@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.NastyTexts;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Deliver;
@@ -32,7 +32,7 @@ class VocabularyTest {
                 new Drop(envelope),
                 new Duplicate(envelope),
                 new Fire("n1", text, occurrence),
-                new Expire("n1", text, occurrence),
+                new Expire(new Fire("n1", text, occurrence)),
                 new Run("n1/worker", text, occurrence),
                 new CrashPoint(new Deliver(envelope), new DiskPoint(DiskPoint.Operation.WRITE, occurrence)),
                 new CrashPoint(new Fire("n1", text, 1), new DiskPoint(DiskPoint.Operation.SYNC, 2)),
