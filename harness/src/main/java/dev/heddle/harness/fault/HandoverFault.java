@@ -35,6 +35,12 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
                 : during().hindrance(world);
     }
 
+    /** The handler may end before the fault, so the world counts the fault only when it happens. */
+    @Override
+    default boolean calm() {
+        return true;
+    }
+
     @Override
     default Event.Delivery delivery() {
         return during();

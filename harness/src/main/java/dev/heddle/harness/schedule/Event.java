@@ -39,7 +39,7 @@ public interface Event {
         return false;
     }
 
-    /** Returns true if the event is not a fault and loses nothing. */
+    /** Returns true if an execution without faults still has none when this event begins. */
     default boolean calm() {
         return false;
     }

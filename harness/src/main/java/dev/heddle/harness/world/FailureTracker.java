@@ -36,8 +36,8 @@ final class FailureTracker {
         calm = calm && (action instanceof Pending || action.toEvent().calm());
     }
 
-    /** Records that a command was lost without a fault, because its node was down. */
-    void lost() {
+    /** Records a fault within a step: in a handler, or the loss of a command whose node is down. */
+    void faultHappened() {
         calm = false;
     }
 
@@ -120,6 +120,7 @@ final class FailureTracker {
     void enters() {
         if (injecting) {
             injecting = false;
+            faultHappened();
             throw new InjectedException();
         }
     }

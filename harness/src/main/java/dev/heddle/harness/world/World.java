@@ -344,7 +344,10 @@ public final class World implements Cluster {
      */
     public boolean crashAt(DiskPoint point, Pending handedOver) {
         Node node = handedOver.receiver().node();
-        node.disk().losePowerAt(point, () -> nodes.down(node));
+        node.disk().losePowerAt(point, () -> {
+            failures.faultHappened();
+            nodes.down(node);
+        });
         handedOver.applyTo(this);
         if (node.up()) {
             node.disk().keepPower();
@@ -417,7 +420,7 @@ public final class World implements Cluster {
     /** Sends a client's command. */
     public void command(Endpoint client, Node node, String text) {
         if (!node.up()) {
-            failures.lost();
+            failures.faultHappened();
         }
         pendingEvents.add(clients.invoked(client, node, text, system));
     }

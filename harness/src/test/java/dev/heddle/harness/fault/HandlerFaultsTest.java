@@ -61,6 +61,7 @@ class HandlerFaultsTest {
         String line = "crash n2 during " + DELIVER + " after " + point;
         assertTrue(bench.follow(line));
         assertEquals(line, bench.last());
+        assertFalse(bench.world.calm());
         assertFalse(bench.node("n2").up());
         assertEquals(1, bench.world.upCount());
         assertEquals(List.of("one", "two").subList(0, durable), disk.records());
@@ -122,6 +123,7 @@ class HandlerFaultsTest {
         String line = "throw n2 during " + DELIVER;
         assertTrue(bench.follow(line));
         assertEquals(line, bench.last());
+        assertFalse(bench.world.calm());
         assertEquals(List.of(InjectedException.class), thrown);
         assertNull(bench.world.failure(), "the target is not to blame");
         assertTrue(bench.follow("deliver n1 -> n2 b #1"));
@@ -136,6 +138,15 @@ class HandlerFaultsTest {
         bench.send("n1", "n2", "b", () -> bench.log.add("b is handled"));
         assertTrue(bench.follow("deliver n1 -> n2 b #1"));
         assertTrue(bench.log.contains("b is handled"));
+    }
+
+    /** A missed fault is recorded as a plain delivery, so invariants must see what they see in the replay. */
+    @ParameterizedTest
+    @ValueSource(strings = {"crash n2 during " + DELIVER + " after write 1", "throw n2 during " + DELIVER})
+    void missedFaultDoesNotCount(String line) {
+        bench.send("n1", "n2", "a");
+        assertTrue(bench.follow(line));
+        assertTrue(bench.world.calm());
     }
 
     @Test
