@@ -74,13 +74,16 @@ public final class ApplicationLog {
         }
     }
 
-    /** Adds printed text, line by line. */
+    /** Adds printed text, line by line. Breaks a line that grows too long. */
     public void print(String level, String text) {
-        if (recording && unfinished.length() < MAX_TEXT) {
+        if (recording) {
             unfinished.append(text);
             for (int end = unfinished.indexOf("\n"); end >= 0; end = unfinished.indexOf("\n")) {
                 add(level, unfinished.substring(0, end).stripTrailing(), null);
                 unfinished.delete(0, end + 1);
+            }
+            if (unfinished.length() >= MAX_TEXT) {
+                print(level, "\n");
             }
         }
     }

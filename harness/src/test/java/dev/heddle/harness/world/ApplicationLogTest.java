@@ -27,6 +27,14 @@ class ApplicationLogTest {
     }
 
     @Test
+    void longPrintedLineDoesNotHideLaterLines() {
+        log.record(true);
+        log.print("OUT", "x".repeat(20_000));
+        log.print("OUT", "next\n");
+        assertEquals(List.of("OUT " + "x".repeat(10_000) + "… (length 20000)", "OUT next"), texts());
+    }
+
+    @Test
     void nondeterministicTextIsOmitted() {
         log.record(true);
         log.add("INFO", "com.example.Order@1f2e3d", null);
