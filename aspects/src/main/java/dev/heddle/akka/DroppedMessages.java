@@ -38,7 +38,7 @@ final class DroppedMessages extends AddressRef {
 
     private void report(Object message, ActorRef receiver, Reason reason) {
         Endpoint sender = controller.owner();
-        if (controller.port().calm() && sender != null && sender.node() != null && !controller.stopping()) {
+        if (controller.port().faultFree() && sender != null && sender.node() != null && !controller.stopping()) {
             controller.port().lost(new LostMessage(sender.node().name(),
                     controller.texts().normalise(String.valueOf(receiver)), controller.texts().text(message), reason));
         }

@@ -74,7 +74,7 @@ record AcknowledgedCommands(Definition scenario, ReadBack.Acknowledgements ackno
         }
 
         @Override
-        public Violation owed(Cluster cluster) {
+        public Violation unmet(Cluster cluster) {
             return unconfirmed(cluster).stream().filter(open -> !open.attempts.isEmpty()).findFirst()
                     .map(this::violation).orElse(null);
         }

@@ -46,7 +46,7 @@ final class FinalStateMonitor implements FairEndMonitor {
     }
 
     @Override
-    public Violation owed(Cluster cluster) {
+    public Violation unmet(Cluster cluster) {
         States states = states(cluster);
         try {
             return property.test(states) ? null : states.violation(id);

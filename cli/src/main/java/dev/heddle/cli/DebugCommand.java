@@ -75,18 +75,19 @@ final class DebugCommand extends Subcommand {
                 opened.checkNames(subject, schedule);
             }
             // The watchdog does not count the time spent waiting for input.
-            Heartbeat pulse = new Heartbeat();
-            return HangGuard.call(() -> debug(opened, schedule == null ? List.of() : schedule.events(), pulse), pulse);
+            Heartbeat heartbeat = new Heartbeat();
+            return HangGuard.call(
+                () -> debug(opened, schedule == null ? List.of() : schedule.events(), heartbeat), heartbeat);
         }
     }
 
-    private int debug(ResolvedTarget opened, List<Event> events, Heartbeat pulse) {
+    private int debug(ResolvedTarget opened, List<Event> events, Heartbeat heartbeat) {
         Header header = opened.header();
         RunOptions options =
                 RunOptions.on(header.network()).withTiming(header.timing()).withMaxDeliveries(Long.MAX_VALUE);
         try (Coordinator coordinator =
                 new Coordinator(opened.target(), opened.target().invariants(opened.invariants()), options)) {
-            pulse.of(coordinator);
+            heartbeat.of(coordinator);
             Session session = new Session(coordinator, opened.target(), header, events);
             session.goTo(at);
             return talk(session, events.size());

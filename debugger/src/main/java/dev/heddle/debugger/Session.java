@@ -150,11 +150,11 @@ public final class Session {
 
     /** Returns the pending items at the position. */
     public List<PendingItem> pending() {
-        return look(PendingList::of);
+        return inspect(PendingList::of);
     }
 
     /** Repeats the execution up to the position and returns the result of an observer. */
-    public <T> T look(Function<World, T> observer) {
+    public <T> T inspect(Function<World, T> observer) {
         List<T> seen = new ArrayList<>();
         int[] steps = {0};
         DebugStrategy upToHere = timed()

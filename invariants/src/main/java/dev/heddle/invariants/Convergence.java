@@ -79,7 +79,7 @@ final class Convergence implements Invariant {
         }
 
         @Override
-        public Violation owed(Cluster cluster) {
+        public Violation unmet(Cluster cluster) {
             boolean changed = changed(cluster);
             if (!super.isOwedBy(cluster) && changed) {
                 return Violation.of(ID, leader < 0 ? List.of() : List.of(cluster.name(leader)),

@@ -49,8 +49,8 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
         }
 
         @Override
-        public Violation owed(Cluster cluster) {
-            return property.owed(cluster);
+        public Violation unmet(Cluster cluster) {
+            return property.unmet(cluster);
         }
     }
 }

@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.Violation;
 @FunctionalInterface
 public interface FairEndMonitor extends Monitor {
     /** Returns the violation if the property does not hold yet, or null if it does. */
-    Violation owed(Cluster cluster);
+    Violation unmet(Cluster cluster);
 
     /**
      * Returns true if the property is promised for the current network. By default all nodes must be able to reach each
@@ -35,11 +35,11 @@ public interface FairEndMonitor extends Monitor {
 
     @Override
     default boolean awaits(Cluster cluster) {
-        return isOwedBy(cluster) && owed(cluster) != null;
+        return isOwedBy(cluster) && unmet(cluster) != null;
     }
 
     @Override
     default Violation atEnd(Cluster cluster, boolean fair) {
-        return fair && isOwedBy(cluster) ? owed(cluster) : null;
+        return fair && isOwedBy(cluster) ? unmet(cluster) : null;
     }
 }

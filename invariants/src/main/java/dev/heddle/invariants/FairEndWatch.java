@@ -10,7 +10,7 @@ abstract class FairEndWatch implements FairEndMonitor {
     @Override
     public final Violation atEnd(Cluster cluster, boolean fair) {
         judged = fair && isOwedBy(cluster);
-        return judged ? owed(cluster) : null;
+        return judged ? unmet(cluster) : null;
     }
 
     @Override

@@ -62,18 +62,18 @@ final class NoProgress implements Invariant {
         }
 
         @Override
-        public Violation owed(Cluster cluster) {
+        public Violation unmet(Cluster cluster) {
             List<ClientEvent> events = cluster.clients();
             while (seen < events.size()) {
                 take(events.get(seen++));
             }
-            applies = probed || cluster.calm() && !operations.isEmpty();
+            applies = probed || cluster.faultFree() && !operations.isEmpty();
             int waiting = answered.nextClearBit(0);
             if (probed) {
                 return probeAnswered ? null : Violation.of(ID, List.of(),
                         "after faults have stopped, no node answers as promised to "
                                 + operations.get(operations.size() - 1).text());
-            } else if (!cluster.calm() || waiting >= operations.size()) {
+            } else if (!cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
             ClientEvent asked = operations.get(waiting);

@@ -36,7 +36,7 @@ class ConvergenceTest {
         assertNull(monitor.atEnd(cluster, true));
     }
 
-    private void owed(List<String> nodes, String detail) {
+    private void assertUnmet(List<String> nodes, String detail) {
         assertNull(monitor.afterStep(cluster, 0));
         assertTrue(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, false));
@@ -75,35 +75,35 @@ class ConvergenceTest {
     @Test
     void staleLeaderIsAStraggler() {
         state(leader(1, log(1)), leader(2, log(1)), in(2, 0), in(2, 0));
-        owed(List.of("n2", "n1"), "n1 does not follow n2 after faults have stopped:"
+        assertUnmet(List.of("n2", "n1"), "n1 does not follow n2 after faults have stopped:"
                 + " it is in term 1 and has committed up to 0, the leader in term 2 up to 0");
     }
 
     @Test
     void missingLeaderIsAViolation() {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
-        owed(List.of(), "there is no leader after faults have stopped");
+        assertUnmet(List.of(), "there is no leader after faults have stopped");
     }
 
     @Test
     void probedLeaderMustCommitInItsTerm() {
         probed();
         state(leader(3, log(1, 2)).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
-        owed(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
+        assertUnmet(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
                 + " its commit index is 2, its log ends at 2");
     }
 
     @Test
     void appendedEntriesMustCommit() {
         state(leader(2, log(1, 2)).withCommitIndex(1), in(2, 1), in(2, 1), in(2, 1));
-        owed(List.of("n1"), "n1, leader of term 2, commits nothing of its term after faults have stopped:"
+        assertUnmet(List.of("n1"), "n1, leader of term 2, commits nothing of its term after faults have stopped:"
                 + " its commit index is 1, its log ends at 2");
     }
 
     @Test
     void followersMustLearnTheCommitIndex() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 1), in(2, 2));
-        owed(List.of("n1", "n3"), "n3 does not follow n1 after faults have stopped:"
+        assertUnmet(List.of("n1", "n3"), "n3 does not follow n1 after faults have stopped:"
                 + " it is in term 2 and has committed up to 1, the leader in term 2 up to 2");
     }
 
@@ -123,7 +123,7 @@ class ConvergenceTest {
         state(leader(2, new PlainLog(3, List.of())).withCommitIndex(2));
         settled();
         state(leader(3, compacted).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
-        owed(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
+        assertUnmet(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
                 + " its commit index is 2, its log ends at 2");
     }
 

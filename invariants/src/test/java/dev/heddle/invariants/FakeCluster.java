@@ -14,7 +14,7 @@ final class FakeCluster implements Cluster {
     final NodeView[] views;
     final List<ClientEvent> clients = new ArrayList<>();
     Failure failure;
-    boolean calm = true;
+    boolean faultFree = true;
     boolean simulated;
     boolean startedBeforeCommands = true;
     /** The cut links, in the form {@code n1 -> n2}. */
@@ -66,8 +66,8 @@ final class FakeCluster implements Cluster {
     }
 
     @Override
-    public boolean calm() {
-        return calm;
+    public boolean faultFree() {
+        return faultFree;
     }
 
     @Override

@@ -29,7 +29,7 @@ class NoProgressTest {
         assertNull(monitor.atEnd(cluster, true));
     }
 
-    private void owed(List<String> nodes, String detail) {
+    private void assertUnmet(List<String> nodes, String detail) {
         assertNull(monitor.afterStep(cluster, 0));
         assertTrue(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, false));
@@ -47,7 +47,7 @@ class NoProgressTest {
         asked(1, "c2");
         told(0, "c1", "ok");
         told(1, "c2", "wait");
-        owed(List.of("n2"),
+        assertUnmet(List.of("n2"),
                 "c2 sent put 1 to n2 and was not answered as promised, although no fault happened");
         told(1, "c2", "ok");
         settled();
@@ -56,7 +56,7 @@ class NoProgressTest {
     @Test
     void commandMayGoUnansweredAfterAFault() {
         asked(0, "c1");
-        cluster.calm = false;
+        cluster.faultFree = false;
         settled();
     }
 
@@ -69,13 +69,13 @@ class NoProgressTest {
 
     @Test
     void someProbeIsAnsweredWhateverHappenedBefore() {
-        cluster.calm = false;
+        cluster.faultFree = false;
         asked(0, "c1");
         asked(1, "c0");
         asked(2, "c0");
         told(1, "c0", "no leader");
         told(0, "c1", "ok");
-        owed(List.of(), "after faults have stopped, no node answers as promised to put 2");
+        assertUnmet(List.of(), "after faults have stopped, no node answers as promised to put 2");
         told(2, "c0", "ok");
         settled();
     }

@@ -2,11 +2,11 @@ package dev.heddle.report;
 
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.Deliver;
@@ -139,7 +139,7 @@ public final class SpaceTime {
 
     /** Returns the last step that changed a node involved in a liveness violation, or 0 for other outcomes. */
     public int stuckSince() {
-        if (!(outcome instanceof Outcome.Violated violated) || !violated.owed()) {
+        if (!(outcome instanceof Outcome.Violated violated) || !violated.liveness()) {
             return 0;
         }
         List<String> nodes = violated.violation().nodes();

@@ -66,18 +66,18 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * @param invariants ids of the invariants to check
      */
     public Result run(Target target, List<String> invariants) {
-        Heartbeat pulse = new Heartbeat();
+        Heartbeat heartbeat = new Heartbeat();
         try {
-            return HangGuard.call(() -> replay(target, invariants, pulse), pulse);
+            return HangGuard.call(() -> replay(target, invariants, heartbeat), heartbeat);
         } catch (UncontrolledException hung) {
-            return Result.rejected(new Outcome.Rejected(hung.behavior()), pulse.deliveries());
+            return Result.rejected(new Outcome.Rejected(hung.behavior()), heartbeat.deliveries());
         }
     }
 
-    private Result replay(Target target, List<String> invariants, Heartbeat pulse) {
+    private Result replay(Target target, List<String> invariants, Heartbeat heartbeat) {
         try (Replayer replayer = new Replayer(
                 target, target.invariants(invariants), RunOptions.of(schedule.header()))) {
-            pulse.of(replayer.coordinator());
+            heartbeat.of(replayer.coordinator());
             Result first = once(replayer);
             for (int i = 2; i <= times; i++) {
                 if (!same(first, once(replayer))) {

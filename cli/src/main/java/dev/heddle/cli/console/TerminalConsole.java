@@ -74,11 +74,11 @@ public final class TerminalConsole implements Console {
     @Override
     public void show(Style style, String line) {
         String shown = style == Style.TEXT ? line : Shortened.line(line);
-        terminal.writer().println(styled(look(style), shown));
+        terminal.writer().println(styled(attributes(style), shown));
         terminal.flush();
     }
 
-    private static AttributedStyle look(Style style) {
+    private static AttributedStyle attributes(Style style) {
         return switch (style) {
             case TEXT -> AttributedStyle.DEFAULT;
             case EVENT -> AttributedStyle.BOLD;

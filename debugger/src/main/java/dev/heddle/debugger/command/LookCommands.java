@@ -62,7 +62,7 @@ final class LookCommands {
         if (items.isEmpty()) {
             view.text("nothing is pending");
         }
-        session.look(LookCommands::cuts).forEach(view::text);
+        session.inspect(LookCommands::cuts).forEach(view::text);
     }
 
     /** Formats an item without its sender and receiver, which the group heading shows. */

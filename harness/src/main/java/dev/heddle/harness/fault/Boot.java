@@ -16,7 +16,7 @@ public record Boot(String node) implements NodeAction, Event.Delivery {
     }
 
     @Override
-    public boolean calm() {
+    public boolean faultFree() {
         return true;
     }
 

@@ -32,7 +32,7 @@ public record Command(String client, String node, String text) implements Extern
     }
 
     @Override
-    public boolean calm() {
+    public boolean faultFree() {
         return true;
     }
 

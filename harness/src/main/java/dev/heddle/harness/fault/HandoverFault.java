@@ -37,7 +37,7 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
 
     /** The handler may end before the fault, so the world counts the fault only when it happens. */
     @Override
-    default boolean calm() {
+    default boolean faultFree() {
         return true;
     }
 

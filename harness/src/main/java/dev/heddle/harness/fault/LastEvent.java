@@ -17,7 +17,7 @@ interface LastEvent extends ExternalAction {
     }
 
     @Override
-    default boolean calm() {
+    default boolean faultFree() {
         return true;
     }
 

@@ -31,7 +31,7 @@ public final class HangGuard {
             try {
                 return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                UncontrolledBehavior uncontrolled = watchdog.look();
+                UncontrolledBehavior uncontrolled = watchdog.check();
                 if (uncontrolled != null) {
                     throw new UncontrolledException(uncontrolled);
                 }

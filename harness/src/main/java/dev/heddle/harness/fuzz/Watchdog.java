@@ -47,7 +47,7 @@ public final class Watchdog {
     }
 
     /** Returns a report if the current step has reached its limit, or null. Must be called several times a second. */
-    public UncontrolledBehavior look() {
+    public UncontrolledBehavior check() {
         long current = steps.getAsLong();
         Thread running = ExecutionThreads.runningFor(first);
         if (current != step || running != thread || current == 0) {

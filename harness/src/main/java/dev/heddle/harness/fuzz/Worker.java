@@ -26,7 +26,7 @@ final class Worker extends Thread {
     private FuzzSettings settings;
     private final Watchdog watchdog;
     private final Coverage coverage = new Coverage();
-    private final Heartbeat pulse = new Heartbeat();
+    private final Heartbeat heartbeat = new Heartbeat();
     private volatile Coordinator coordinator;
     private volatile long current;
     private volatile long executions;
@@ -40,7 +40,7 @@ final class Worker extends Thread {
         this.campaign = campaign;
         options = campaign.options();
         current = -1;
-        watchdog = new Watchdog(this, pulse, campaign.sampler());
+        watchdog = new Watchdog(this, heartbeat, campaign.sampler());
     }
 
     @Override
@@ -51,7 +51,7 @@ final class Worker extends Thread {
             List<Invariant> checked = target.invariants(options.invariants());
             try (Coordinator own = new Coordinator(target, checked, options.run())) {
                 coordinator = own;
-                pulse.of(own);
+                heartbeat.of(own);
                 for (long i = campaign.take(); i >= 0; i = campaign.take()) {
                     execute(i);
                 }
@@ -125,7 +125,7 @@ final class Worker extends Thread {
     }
 
     UncontrolledBehavior hangs() {
-        return watchdog.look();
+        return watchdog.check();
     }
 
     /** Returns the running totals, without coverage and invariant statistics. */

@@ -50,7 +50,7 @@ public interface Cluster {
     }
 
     /** Returns true if no fault has happened in the execution, and no command was sent to a node that was down. */
-    boolean calm();
+    boolean faultFree();
 
     /** Returns the unhandled exception of a node in the last step, or null. */
     Failure failure();

@@ -98,7 +98,7 @@ final class ObservedCluster implements Cluster {
     }
 
     @Override
-    public boolean calm() {
-        return cluster.calm();
+    public boolean faultFree() {
+        return cluster.faultFree();
     }
 }

@@ -40,7 +40,7 @@ public interface Event {
     }
 
     /** Returns true if an execution without faults still has none when this event begins. */
-    default boolean calm() {
+    default boolean faultFree() {
         return false;
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class Mix {
     /** The share of executions in which no fault happens at all. */
-    private static final double CALM = 0.3;
+    private static final double FAULT_FREE = 0.3;
     /** The share of the other executions in which a kind of fault happens. */
     private static final double PRESENT = 0.6;
 
@@ -44,14 +44,14 @@ final class Mix {
     static Mix draw(Rng rng, CommandMove commands, FuzzSettings settings) {
         Set<FaultKind> faults = settings.faults();
         Mix mix = new Mix(settings.weights());
-        boolean calm = rng.chance(CALM);
+        boolean faultFree = rng.chance(FAULT_FREE);
         // Each draw depends on the move's name, so that no weight depends on which other moves exist.
         long draws = rng.nextLong();
         for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.EXPIRED, Moves.TASK, Moves.NEXT, commands)) {
             mix.add(move, weight(move, draws), false);
         }
         for (FaultKind kind : Faults.ALL) {
-            boolean present = !calm && of(draws, "fault", kind.drawnWith().id()).chance(PRESENT);
+            boolean present = !faultFree && of(draws, "fault", kind.drawnWith().id()).chance(PRESENT);
             for (Move move : kind.moves()) {
                 if (faults.contains(kind)) {
                     mix.add(move, present ? weight(move, draws) : 0, true);

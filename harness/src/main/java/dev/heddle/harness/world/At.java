@@ -65,8 +65,8 @@ public record At(long nanos, Event event) implements ReplayableEvent, Event.Exte
     }
 
     @Override
-    public boolean calm() {
-        return event.calm();
+    public boolean faultFree() {
+        return event.faultFree();
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class BlockedReason {
     }
 
     private static String gone(Channel channel, Envelope envelope) {
-        int sent = channel.line.count(envelope.text());
+        int sent = channel.occurrences.count(envelope.text());
         if (sent >= envelope.occurrence()) {
             return "it was already delivered or lost";
         }

@@ -12,7 +12,7 @@ public final class Channel {
     private int head;
     private int size;
     /** Counts all messages ever sent. */
-    final OccurrenceCounter line = new OccurrenceCounter();
+    final OccurrenceCounter occurrences = new OccurrenceCounter();
     /** The index among the channels that can deliver now, or -1. */
     int activeIndex = -1;
 

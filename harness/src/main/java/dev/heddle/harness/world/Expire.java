@@ -30,7 +30,7 @@ public record Expire(Fire fire) implements ReplayableEvent {
     }
 
     @Override
-    public boolean calm() {
+    public boolean faultFree() {
         return true;
     }
 

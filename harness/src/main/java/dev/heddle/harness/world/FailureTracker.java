@@ -14,7 +14,7 @@ final class FailureTracker {
     private List<LostMessage> lost = List.of();
     private UncontrolledBehavior uncontrolled;
     private boolean injecting;
-    private boolean calm;
+    private boolean faultFree;
 
     FailureTracker(NodeSet nodes) {
         this.nodes = nodes;
@@ -25,7 +25,7 @@ final class FailureTracker {
         changed = null;
         lost = List.of();
         uncontrolled = null;
-        calm = true;
+        faultFree = true;
         injecting = false;
     }
 
@@ -33,17 +33,17 @@ final class FailureTracker {
         failure = null;
         changed = null;
         lost = List.of();
-        calm = calm && (action instanceof Pending || action.toEvent().calm());
+        faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
     }
 
     /** Records a fault within a step: in a handler, or the loss of a command whose node is down. */
     void faultHappened() {
-        calm = false;
+        faultFree = false;
     }
 
     /** Returns true if nothing was lost and no action was a fault. */
-    boolean calm() {
-        return calm;
+    boolean faultFree() {
+        return faultFree;
     }
 
     /** Returns the first uncaught exception of this step, or null. */
@@ -87,7 +87,7 @@ final class FailureTracker {
      * messages then.
      */
     void lost(LostMessage message) {
-        if (calm || message.reason() == LostMessage.Reason.ANSWERED_EARLY) {
+        if (faultFree || message.reason() == LostMessage.Reason.ANSWERED_EARLY) {
             lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
         }
     }

@@ -130,7 +130,7 @@ public final class Network {
     /** Adds a message to its channel, or loses it if the connection is broken. */
     void add(Message message) {
         Channel channel = channel(message.from(), message.to());
-        message.join(channel.line);
+        message.join(channel.occurrences);
         boolean blocked = blocked(channel);
         if (blocked && lostAtOnce(channel, message)) {
             return;
@@ -154,7 +154,7 @@ public final class Network {
 
     /** Replaces a pending message by another one in the same position. */
     void replace(Message message, Message other) {
-        other.join(message.channel.line);
+        other.join(message.channel.occurrences);
         other.serial = message.serial;
         other.operation = message.operation;
         message.channel.replace(message, other);

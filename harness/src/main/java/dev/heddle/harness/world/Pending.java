@@ -13,7 +13,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
 
     private final Endpoint receiver;
     /** The counter that assigns the occurrence, or null before {@link #join}. */
-    private OccurrenceCounter line;
+    private OccurrenceCounter counter;
     private String text;
     /** The previous message, timer or task of the same counter, or null. */
     Pending previous;
@@ -79,19 +79,19 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
 
     /** Adds this message, timer or task to the counter that assigns its occurrence. */
     final void join(OccurrenceCounter own) {
-        if (line != null) {
+        if (counter != null) {
             throw new IllegalStateException(
                     "a message, timer or task can be added only once; create a new one instead of reusing '"
                             + text() + "'");
         }
-        line = own;
+        counter = own;
         previous = own.follow(this);
     }
 
     /** Returns the 1-based occurrence of this text in its counter, in creation order. */
     public final int occurrence() {
         if (occurrence == 0) {
-            line.number(this);
+            counter.number(this);
         }
         return occurrence;
     }

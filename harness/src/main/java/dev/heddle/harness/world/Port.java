@@ -136,8 +136,8 @@ public final class Port {
     }
 
     /** Returns false after the first fault. The target may drop messages then, and need not report them. */
-    public boolean calm() {
-        return failures.calm();
+    public boolean faultFree() {
+        return failures.faultFree();
     }
 
     /** Reports a message that the target dropped. */

@@ -66,13 +66,13 @@ public final class SimulatedTime {
 
     /** Returns the message, timer or task that happens next, or null if nothing is pending. */
     public Action next() {
-        look();
+        findNext();
         return next;
     }
 
     /** Returns the time of the next event, in nanoseconds, or {@link Long#MAX_VALUE} if nothing is pending. */
     public long nextNanos() {
-        look();
+        findNext();
         return nextNanos;
     }
 
@@ -197,7 +197,7 @@ public final class SimulatedTime {
         return (bits >>> 11) * 0x1.0p-53;
     }
 
-    private void look() {
+    private void findNext() {
         if (known) {
             return;
         }

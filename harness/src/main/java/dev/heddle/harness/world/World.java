@@ -273,8 +273,8 @@ public final class World implements Cluster {
     }
 
     @Override
-    public boolean calm() {
-        return failures.calm();
+    public boolean faultFree() {
+        return failures.faultFree();
     }
 
     @Override

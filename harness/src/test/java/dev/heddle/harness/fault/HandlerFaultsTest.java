@@ -61,7 +61,7 @@ class HandlerFaultsTest {
         String line = "crash n2 during " + DELIVER + " after " + point;
         assertTrue(bench.follow(line));
         assertEquals(line, bench.last());
-        assertFalse(bench.world.calm());
+        assertFalse(bench.world.faultFree());
         assertFalse(bench.node("n2").up());
         assertEquals(1, bench.world.upCount());
         assertEquals(List.of("one", "two").subList(0, durable), disk.records());
@@ -123,7 +123,7 @@ class HandlerFaultsTest {
         String line = "throw n2 during " + DELIVER;
         assertTrue(bench.follow(line));
         assertEquals(line, bench.last());
-        assertFalse(bench.world.calm());
+        assertFalse(bench.world.faultFree());
         assertEquals(List.of(InjectedException.class), thrown);
         assertNull(bench.world.failure(), "the target is not to blame");
         assertTrue(bench.follow("deliver n1 -> n2 b #1"));
@@ -146,7 +146,7 @@ class HandlerFaultsTest {
     void missedFaultDoesNotCount(String line) {
         bench.send("n1", "n2", "a");
         assertTrue(bench.follow(line));
-        assertTrue(bench.world.calm());
+        assertTrue(bench.world.faultFree());
     }
 
     @Test

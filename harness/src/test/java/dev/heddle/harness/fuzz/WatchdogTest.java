@@ -43,7 +43,7 @@ class WatchdogTest {
             wall += LOOK_NANOS;
             cpu += (long) (ownShare * LOOK_NANOS);
             process += (long) (processShare * LOOK_NANOS);
-            if (watchdog.look() != null) {
+            if (watchdog.check() != null) {
                 return i;
             }
         }
@@ -124,7 +124,7 @@ class WatchdogTest {
     void openingHasItsOwnLimitAndName() {
         step = Watchdog.OPENING;
         assertEquals(3 * LOOKS + 2, hangsAfter(Activity.RUNNING, 1, 1, 4 * LOOKS));
-        assertEquals("the target has been starting for " + 3 * SECONDS + " s", watchdog.look().what());
+        assertEquals("the target has been starting for " + 3 * SECONDS + " s", watchdog.check().what());
     }
 
     @Test
@@ -134,17 +134,17 @@ class WatchdogTest {
                 new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(), RunOptions.on(NetworkKind.FIFO))) {
             Watchdog own = new Watchdog(Thread.currentThread(), coordinator::heartbeat, thread -> sample());
             coordinator.run(1, ScheduleReplay.lenient(Script.events("boot n1\n")), (action, world) -> {
-                own.look();
-                own.look();
+                own.check();
+                own.check();
                 cpu += Watchdog.LIMIT_NANOS;
-                seen[0] = own.look();
+                seen[0] = own.check();
             });
         }
         assertNotNull(seen[0]);
         assertEquals("a handler has been running for " + SECONDS + " s", seen[0].what());
         assertTrue(Arrays.stream(seen[0].culprit().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals(WatchdogTest.class.getName())));
-        assertNull(watchdog.look());
+        assertNull(watchdog.check());
     }
 
     @Test

@@ -157,7 +157,7 @@ class SettlingTest {
         Outcome outcome = run(TARGET, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n");
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("it never came", violated.violation().detail());
-        assertTrue(violated.owed());
+        assertTrue(violated.liveness());
     }
 
     @Test
@@ -184,7 +184,7 @@ class SettlingTest {
         Outcome outcome = run(wrong, List.of(new OneLeader(), new ToyLiveness(cluster -> false)), lines);
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("one-leader", violated.violation().invariant());
-        assertFalse(violated.owed());
+        assertFalse(violated.liveness());
     }
 
     @Test

@@ -40,11 +40,11 @@ class MixTest {
 
     @Test
     void someExecutionsHaveNoFaultsAndSomeHave() {
-        int calm = 0;
+        int faultFree = 0;
         for (int seed = 0; seed < 1000; seed++) {
-            calm += anyFault(draw(seed, ALL, Map.of())) ? 0 : 1;
+            faultFree += anyFault(draw(seed, ALL, Map.of())) ? 0 : 1;
         }
-        assertTrue(calm > 200 && calm < 450, "calm were " + calm);
+        assertTrue(faultFree > 200 && faultFree < 450, "executions without faults: " + faultFree);
     }
 
     @Test

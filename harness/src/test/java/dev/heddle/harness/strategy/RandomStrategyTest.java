@@ -76,9 +76,9 @@ class RandomStrategyTest {
 
     @Test
     void withoutFaultsOnlyBootsAndCommandsAreExternal() {
-        FuzzSettings calm = new FuzzSettings(TARGET.workload(), 2, -1, Set.of(), Map.of());
+        FuzzSettings faultFree = new FuzzSettings(TARGET.workload(), 2, -1, Set.of(), Map.of());
         for (long seed = 0; seed < 20; seed++) {
-            for (Event e : events(calm, NetworkKind.UDP, seed)) {
+            for (Event e : events(faultFree, NetworkKind.UDP, seed)) {
                 assertTrue(
                         !(e instanceof Event.External) || e instanceof Boot || e instanceof Command,
                         e::toString);

@@ -259,23 +259,23 @@ class NodeLifecycleTest {
     }
 
     @Test
-    void anExecutionIsCalmUntilItsFirstFault() {
+    void anExecutionIsFaultFreeUntilItsFirstFault() {
         Bench bench = Bench.up(2, NetworkKind.FIFO);
         bench.apply(new Command("c1", "n1", "a"));
         bench.deliverAll();
-        assertTrue(bench.world.calm());
+        assertTrue(bench.world.faultFree());
         bench.crash("n2");
         bench.recover("n2");
-        assertFalse(bench.world.calm());
+        assertFalse(bench.world.faultFree());
         bench.world.reset(1);
-        assertTrue(bench.world.calm());
+        assertTrue(bench.world.faultFree());
     }
 
     /** A command to a node that has not booted gets no response, which is not the target's fault. */
     @Test
-    void executionWithACommandBeforeBootIsNotCalm() {
+    void executionWithACommandBeforeBootIsNotFaultFree() {
         Bench bench = new Bench(2, NetworkKind.FIFO, Timing.ASYNCHRONOUS);
         bench.apply(new Command("c1", "n1", "a"));
-        assertFalse(bench.world.calm());
+        assertFalse(bench.world.faultFree());
     }
 }

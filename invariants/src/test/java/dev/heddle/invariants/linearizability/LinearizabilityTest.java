@@ -31,23 +31,23 @@ class LinearizabilityTest {
 
     private void ask(int operation, String command) {
         events.add(new ClientEvent.Invoked(operation, "c" + operation, 0, command));
-        assertNull(look());
+        assertNull(checkHistory());
     }
 
     private void tell(int operation, String answer) {
         events.add(new ClientEvent.Answered(operation, "c" + operation, 1, answer));
-        Violation violation = look();
+        Violation violation = checkHistory();
         assertNull(violation, () -> "false alarm: " + violation.detail());
     }
 
     private void breaks(int operation, String answer, String detail) {
         events.add(new ClientEvent.Answered(operation, "c" + operation, 1, answer));
-        Violation violation = look();
+        Violation violation = checkHistory();
         assertNotNull(violation, "missed");
         assertEquals(new Violation("linearizability", List.of("n2"), "", detail), violation);
     }
 
-    private Violation look() {
+    private Violation checkHistory() {
         return monitor.afterStep(new Clients(), 0);
     }
 
@@ -255,7 +255,7 @@ class LinearizabilityTest {
             act.run();
             LinearizationSearch<String> search = new LinearizationSearch<>(Model.of(new Register()), soFar, 100_000);
             boolean holds = search.run() == LinearizationSearch.Verdict.LINEARIZABLE;
-            assertEquals(holds, look() == null, soFar::toString);
+            assertEquals(holds, checkHistory() == null, soFar::toString);
             if (!holds) {
                 return false;
             }
@@ -295,7 +295,7 @@ class LinearizabilityTest {
         }
 
         @Override
-        public boolean calm() {
+        public boolean faultFree() {
             return false;
         }
 

@@ -116,7 +116,7 @@ public final class EngineExperiment implements Experiment {
                 new Schedule(header, events),
                 violated.violation(),
                 causes.steps(coordinator.world(), events),
-                violated.owed() ? List.of() : causes.after(events.size()));
+                violated.liveness() ? List.of() : causes.after(events.size()));
     }
 
     /** Returns the coordinator for a number of nodes, or null if the target does not support it. */
@@ -141,7 +141,7 @@ public final class EngineExperiment implements Experiment {
 
     /** Returns the reason why the current candidate hangs, or null. Any thread may call this. */
     public UncontrolledBehavior hangs() {
-        return watchdog.look();
+        return watchdog.check();
     }
 
     private Coordinator open(int nodes) {

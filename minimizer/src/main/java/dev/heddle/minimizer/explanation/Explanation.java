@@ -55,7 +55,7 @@ public final class Explanation {
 
     private void addState(List<String> lines) {
         lines.add("");
-        lines.add(end.owed()
+        lines.add(end.liveness()
                 ? "The property was not satisfied in time. State at the end (step of last change):"
                 : "State at the end (step of last change):");
         for (String node : nodes) {
@@ -83,7 +83,7 @@ public final class Explanation {
             lines.add("- With " + bug + ": " + first.with());
             lines.add("- Without it: " + first.without());
         }
-        if (end.owed()) {
+        if (end.liveness()) {
             addState(lines);
         }
         return lines;
