@@ -121,12 +121,7 @@ public final class Disk {
         loss = onLoss;
     }
 
-    /** Returns true while a crash point is set for the running handler. */
-    public boolean losesPower() {
-        return lethal != null;
-    }
-
-    /** Removes the crash point after a handler has ended without reaching it. */
+    /** Removes the crash point if it was not reached. */
     public void keepPower() {
         lethal = null;
     }

@@ -74,7 +74,7 @@ public record CrashPoint(Handover during, DiskPoint point) implements HandoverFa
     }
 
     private static Action attempt(Pending pending, DiskPoint point) {
-        return new FaultDuringDelivery(
-                pending, world -> world.crashAt(point, pending), during -> new CrashPoint(during, point));
+        return new FaultDuringDelivery(pending, (world, happened) -> world.crashAt(point, pending, happened),
+                during -> new CrashPoint(during, point));
     }
 }

@@ -11,29 +11,30 @@ import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.Run;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * A delivery with a fault in its handler.
  *
- * <p>The handler may end before the fault happens. The step is then recorded as a plain delivery.
+ * <p>The handler may end or sleep before the fault happens. The step is then recorded as a plain delivery.
  */
 final class FaultDuringDelivery implements Action {
     private static final Vocabulary HANDOVERS = new Vocabulary(List.of(Deliver.VERB, Fire.VERB, Run.VERB));
 
     private final Pending pending;
-    private final Predicate<World> attempt;
+    private final BiConsumer<World, Consumer<Boolean>> fault;
     private final Function<Handover, Event> intended;
-    private boolean failed;
+    private boolean missed;
 
     /**
-     * @param attempt performs the delivery, and returns true if the fault happened
+     * @param fault prepares the fault, and later reports whether it happened
      * @param intended returns the event to record if the fault happens
      */
-    FaultDuringDelivery(Pending pending, Predicate<World> attempt, Function<Handover, Event> intended) {
+    FaultDuringDelivery(Pending pending, BiConsumer<World, Consumer<Boolean>> fault, Function<Handover, Event> intended) {
         this.pending = pending;
-        this.attempt = attempt;
+        this.fault = fault;
         this.intended = intended;
     }
 
@@ -78,12 +79,13 @@ final class FaultDuringDelivery implements Action {
 
     @Override
     public void applyTo(World world) {
-        failed = !attempt.test(world);
+        fault.accept(world, happened -> missed = !happened);
+        pending.applyTo(world);
     }
 
     @Override
     public Event toEvent() {
         Handover handover = (Handover) pending.toEvent();
-        return failed ? handover : intended.apply(handover);
+        return missed ? handover : intended.apply(handover);
     }
 }

@@ -60,6 +60,6 @@ public record ThrowFault(Handover during) implements HandoverFault {
     }
 
     static Action attempt(Pending pending) {
-        return new FaultDuringDelivery(pending, world -> world.throwInto(pending), ThrowFault::new);
+        return new FaultDuringDelivery(pending, World::throwInHandler, ThrowFault::new);
     }
 }

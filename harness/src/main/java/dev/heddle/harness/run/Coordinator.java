@@ -88,8 +88,8 @@ public final class Coordinator implements AutoCloseable {
 
         /** Checks the state after the last step, and takes the next step. Returns false if the execution is over. */
         boolean next() {
-            // If a handler is asleep, World.apply has not returned and has not cleared the caches.
-            world.changed();
+            // If a handler is asleep, World.apply has not returned and has not ended the step.
+            world.endStep();
             outcome = action == null ? null : checked();
             if (outcome == null) {
                 outcome = chosen();

@@ -57,7 +57,7 @@ public final class Replayer implements AutoCloseable {
 
     /** @param header the header of all schedules to replay, with their network and timing */
     public Replayer(Target target, List<Invariant> invariants, Header header) {
-        this(target, invariants, RunOptions.on(header.network()).withTiming(header.timing()));
+        this(target, invariants, RunOptions.of(header));
     }
 
     /** @param options the run options; {@code maxDeliveries} is ignored */

@@ -22,6 +22,7 @@ public final class ExecutionThreads {
     private BooleanSupplier step;
     /** The thread that takes over at the end of the current step, or null. */
     private Thread next;
+    private Runnable atEndOfStep;
     private Throwable thrown;
     private volatile Thread running;
     private volatile boolean over = true;
@@ -35,6 +36,7 @@ public final class ExecutionThreads {
     public void run(BooleanSupplier nextStep) {
         step = nextStep;
         running = Thread.currentThread();
+        atEndOfStep = null;
         thrown = null;
         over = false;
         runSteps();
@@ -59,6 +61,20 @@ public final class ExecutionThreads {
     /** Returns true during an execution; handlers can sleep only then. */
     boolean available() {
         return !over;
+    }
+
+    /** Runs an action when the current step ends, which is when its handler returns or begins to sleep. */
+    void atEndOfStep(Runnable action) {
+        atEndOfStep = action;
+    }
+
+    /** Ends the current step, unless a handler that has woken up is about to continue it. */
+    void endStep() {
+        if (atEndOfStep != null && next == null) {
+            Runnable action = atEndOfStep;
+            atEndOfStep = null;
+            action.run();
+        }
     }
 
     /** Blocks the calling handler until the timer fires. */

@@ -78,7 +78,7 @@ public final class Port {
         if (!sleeper.node().up()) {
             throw new PowerLoss();
         }
-        if (!context.threads().available() || sleeper.node().disk().losesPower()) {
+        if (!context.threads().available()) {
             pass(nanos);
         } else {
             sleep(new WakeUp(sleeper, context.nowNanos() + nanos, context.threads(), false), busy);

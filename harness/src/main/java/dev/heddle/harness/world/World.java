@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The state of one execution: nodes, network, timers, tasks, clock and history.
@@ -92,11 +93,12 @@ public final class World implements Cluster {
         log.nextStep();
         failures.nextStep(action);
         action.applyTo(this);
-        changed();
+        endStep();
     }
 
-    /** Discards the cached views and the cached next event. */
-    public void changed() {
+    /** Ends the faults of the current step and discards the caches. May be called repeatedly. */
+    public void endStep() {
+        threads().endStep();
         pendingEvents.changed();
         views.forget();
     }
@@ -338,34 +340,33 @@ public final class World implements Cluster {
     }
 
     /**
-     * Delivers a message, timer or task, and crashes the node at a point of the handler.
+     * Crashes the receiver of {@code next} if it reaches a point within the current step. Earlier sends stay pending.
      *
-     * @return true if the handler reached that point; messages sent before it stay pending
+     * @param happened told at the end of the step whether the node crashed
      */
-    public boolean crashAt(DiskPoint point, Pending handedOver) {
-        Node node = handedOver.receiver().node();
+    public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
+        Node node = next.receiver().node();
         node.disk().losePowerAt(point, () -> {
             failures.faultHappened();
             nodes.down(node);
         });
-        handedOver.applyTo(this);
-        if (node.up()) {
+        threads().atEndOfStep(() -> {
             node.disk().keepPower();
-            return false;
-        }
-        stopCrashed(node);
-        return true;
+            happened.accept(!node.up());
+            if (!node.up()) {
+                stopCrashed(node);
+            }
+        });
     }
 
     /**
-     * Delivers a message, timer or task, and throws an exception instead of running the handler.
+     * Throws an exception instead of running the next handler within the current step.
      *
-     * @return true if the exception was thrown, false if no handler of the target was called
+     * @param happened told at the end of the step whether the exception was thrown
      */
-    public boolean throwInto(Pending handedOver) {
+    public void throwInHandler(Consumer<Boolean> happened) {
         failures.inject();
-        handedOver.applyTo(this);
-        return !failures.withdraw();
+        threads().atEndOfStep(() -> happened.accept(!failures.withdraw()));
     }
 
     /** Replaces a pending message by another one. */

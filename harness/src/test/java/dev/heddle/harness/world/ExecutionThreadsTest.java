@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExecutionThreadsTest {
     private final Bench bench = Bench.up(2, NetworkKind.FIFO);
@@ -24,6 +26,7 @@ class ExecutionThreadsTest {
             bench.log.add("sleeps");
             try {
                 bench.world.port().sleep(1_000_000_000L, bench.at("n1"), true);
+                bench.node("n1").disk().write("record");
                 bench.log.add("awake");
             } finally {
                 bench.log.add("over");
@@ -34,6 +37,7 @@ class ExecutionThreadsTest {
     private void run(Runnable... steps) {
         Iterator<Runnable> next = List.of(steps).iterator();
         bench.world.threads().run(() -> {
+            bench.world.endStep();
             boolean more = next.hasNext();
             if (more) {
                 threads.add(Thread.currentThread());
@@ -67,7 +71,7 @@ class ExecutionThreadsTest {
         simulated.send("n1", "n1", "nap", () -> simulated.world.port().sleep(0, simulated.at("n1"), true));
         List<String> steps = new ArrayList<>();
         simulated.world.threads().run(() -> {
-            simulated.world.changed();
+            simulated.world.endStep();
             Action next = simulated.world.time().next();
             if (next != null) {
                 steps.add(next.toEvent().line());
@@ -122,5 +126,26 @@ class ExecutionThreadsTest {
         bench.apply(nap());
         assertEquals(before + 1_000_000_000L, bench.world.nowNanos());
         assertEquals(List.of("sleeps", "awake", "over"), bench.log);
+    }
+
+    /** The schedule records a plain delivery, so the step must be the same as without the fault. */
+    @ParameterizedTest
+    @ValueSource(strings = {"crash n1 during %s after write 1", "throw n1 during %s"})
+    void aFaultInAHandlerEndsWhenTheHandlerSleeps(String fault) {
+        String delivery = nap().toEvent().line();
+        run(() -> bench.follow(fault.formatted(delivery)),
+                () -> assertEquals(delivery, bench.last()),
+                () -> bench.world.port().enters(),
+                () -> assertTrue(bench.follow("fire n1 wake-up #1")));
+        assertEquals(List.of("sleeps", "awake", "over"), bench.log);
+    }
+
+    @Test
+    void aHandlerCanCrashAfterItWakesUp() {
+        ToyMessage nap = nap();
+        String crash = "crash n1 during fire n1 wake-up #1 after write 1";
+        run(() -> bench.apply(nap), () -> assertTrue(bench.follow(crash)));
+        assertEquals(crash, bench.last());
+        assertEquals(List.of("sleeps", "over", "stop n1"), bench.log);
     }
 }
