@@ -1,5 +1,7 @@
 package dev.heddle.maven;
 
+import dev.heddle.maven.TestReport.Case;
+import dev.heddle.maven.TestReport.Ending;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +23,6 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.PROCESS_TEST_CLASSES,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 final class ReplayMojo extends HeddleMojo {
-    private static final String DIVERGED = "diverged";
-
     /** The schedules to replay instead of the corpus. */
     @Parameter(property = "heddle.schedules")
     private List<String> schedules;
@@ -40,11 +40,12 @@ final class ReplayMojo extends HeddleMojo {
             return;
         }
         folder = folderOfAll(base().resolve(corpus()), files.stream().map(base()::resolve).toList());
-        List<TestReport.Case> cases = new ArrayList<>();
+        List<Case> cases = new ArrayList<>();
         for (ResultJson strict : replayed(files, false)) {
-            boolean diverged = strict.text("outcome").equals(DIVERGED) && strict.has("divergence");
-            boolean stale = diverged && strict.has("expected");
-            cases.add(stale ? followed(strict) : judged(strict, ""));
+            String file = strict.text("schedule");
+            boolean lenient = strict.has("divergence") && strict.has("expected");
+            ResultJson last = lenient ? replayed(List.of(file), true).get(0) : strict;
+            cases.add(judge(strict, last, last.has("violation") ? told(file, lenient) : ""));
         }
         TestReport report = new TestReport("heddle.replay", cases);
         List<String> violations = report(report);
@@ -109,34 +110,34 @@ final class ReplayMojo extends HeddleMojo {
         return all;
     }
 
-    /** Replays a schedule leniently after a strict replay diverged. */
-    private TestReport.Case followed(ResultJson strict) throws IOException, MojoExecutionException {
-        ResultJson lenient = replayed(List.of(strict.text("schedule")), true).get(0);
-        String where = "diverges at event " + strict.object("divergence").text("event");
-        return lenient.has("violation") || lenient.has("rejected") || lenient.text("outcome").equals("error")
-                ? judged(lenient, ", though it " + where)
-                : new TestReport.Case(strict.text("schedule"), 0, TestReport.Ending.SKIPPED,
-                        "shows no violation, but no longer replays exactly: it " + where,
-                        "expected: " + strict.object("divergence").text("expectedEvent")
-                                + "\nThis is normal after the bug was fixed. If messages have changed, record the"
-                                + " schedule again by fuzzing with the bug, or remove the file.");
-    }
-
-    private TestReport.Case judged(ResultJson replay, String how) throws IOException {
-        String file = replay.text("schedule");
-        if (replay.has("violation")) {
-            return new TestReport.Case(file, 0, TestReport.Ending.FAILED,
-                    replay.object("violation").text("headline") + how, told(file, !how.isEmpty()));
-        } else if (replay.has("rejected")) {
-            return new TestReport.Case(file, 0, TestReport.Ending.FAILED, replay.text("message"),
-                    Words.rejected(replay.object("rejected")));
+    /**
+     * Returns the test case of a schedule.
+     *
+     * @param last the lenient replay if there was one, otherwise the strict replay
+     * @param details the explanation of the violation, if one occurred
+     */
+    static Case judge(ResultJson strict, ResultJson last, String details) {
+        String file = strict.text("schedule");
+        // A replay that differs only from the recorded hashes has no diverging event.
+        boolean atEvent = strict.has("divergence");
+        ResultJson divergence = strict.object("divergence");
+        String difference = atEvent ? "it diverges at event " + divergence.text("event") : strict.text("message");
+        String expected = atEvent ? "expected: " + divergence.text("expectedEvent") + "\n" : "";
+        if (last.has("violation")) {
+            return new Case(file, 0, Ending.FAILED,
+                    last.object("violation").text("headline") + (atEvent ? ", though " + difference : ""), details);
+        } else if (last.has("rejected")) {
+            return new Case(file, 0, Ending.FAILED, last.text("message"), Words.rejected(last.object("rejected")));
+        } else if (!List.of("passed", "not-reproduced", "diverged").contains(last.text("outcome"))) {
+            return new Case(file, 0, Ending.ERROR, last.text("message"), "");
+        } else if (!strict.text("outcome").equals("diverged")) {
+            return new Case(file, 0, Ending.PASSED, "", "");
+        } else if (!strict.has("expected")) {
+            return new Case(file, 0, Ending.FAILED, strict.text("message"),
+                    expected + "if the new behavior is intended, record the schedule again or remove it");
         }
-        return switch (replay.text("outcome")) {
-            case "passed", "not-reproduced" -> new TestReport.Case(file, 0, TestReport.Ending.PASSED, "", "");
-            case DIVERGED -> new TestReport.Case(file, 0, TestReport.Ending.FAILED, replay.text("message"),
-                    "expected: " + replay.object("divergence").text("expectedEvent")
-                            + "\nif the new behavior is intended, record the schedule again or remove it");
-            default -> new TestReport.Case(file, 0, TestReport.Ending.ERROR, replay.text("message"), "");
-        };
+        return new Case(file, 0, Ending.SKIPPED, "shows no violation, but no longer replays exactly: " + difference,
+                expected + "This is normal after the bug was fixed. If messages have changed, record the schedule"
+                        + " again by fuzzing with the bug, or remove the file.");
     }
 }
