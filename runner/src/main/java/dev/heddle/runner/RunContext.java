@@ -3,11 +3,12 @@ package dev.heddle.runner;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.HookError;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The caller's callbacks for reporting progress, stopping a run and verifying schedules. */
 public record RunContext(RunListener listener, RunControl control, Verifier verifier) {
-    /** Verifies a saved schedule. Renames the file if the replay does not show the violation. */
+    /** Verifies a saved schedule. Renames the file and its hashes if the replay does not show the violation. */
     Verified verify(Path file, Schedule schedule, String nameIfFailed, RunFiles files, ResolvedTarget target) {
         if (schedule.header().timing().simulated()) {
             saveHashes(file, schedule, files, target);
@@ -17,6 +18,9 @@ public record RunContext(RunListener listener, RunControl control, Verifier veri
             return new Verified(file, result.failed() ? Verification.NONE : result);
         }
         Path renamed = files.rename(file, nameIfFailed);
+        if (Files.exists(SecondHashes.beside(file))) {
+            files.rename(SecondHashes.beside(file), SecondHashes.beside(renamed).getFileName().toString());
+        }
         return new Verified(renamed, result.renamed(file.toString(), renamed.toString()));
     }
 

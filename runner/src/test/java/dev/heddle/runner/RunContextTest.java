@@ -1,10 +1,13 @@
 package dev.heddle.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.Verification.Status;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,5 +58,12 @@ class RunContextTest {
         RunContext.Verified verified = verified(true);
         assertEquals(folder.resolve("found.schedule"), verified.file());
         assertEquals(Status.NONE, verified.result().status());
+    }
+
+    @Test
+    void theHashesAreRenamedWithTheirSchedule() throws IOException {
+        Path hashes = Files.writeString(folder.resolve("found.hashes"), "hashes");
+        assertEquals("hashes", Files.readString(SecondHashes.beside(verified(false).file())));
+        assertFalse(Files.exists(hashes));
     }
 }
