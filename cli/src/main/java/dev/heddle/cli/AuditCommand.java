@@ -71,6 +71,9 @@ final class AuditCommand extends Subcommand {
         }
         Schedule schedule = ScheduleFile.orTarget(
                 environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
+        if (schedule != null && search.seedGiven()) {
+            throw TargetOptions.notForSchedule("--seed");
+        }
         Header asked = search.checks()
                 .in(schedule == null ? configuration.header(subject, search.seed()) : configuration.header(schedule));
         if (schedule == null) {
@@ -86,7 +89,7 @@ final class AuditCommand extends Subcommand {
                 return recordOnly(plan);
             }
             output().heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
-            Audit audit = new Audit(plan, environment().freshJvm(), childArguments(header));
+            Audit audit = new Audit(plan, environment().freshJvm(), childArguments());
             return report(audit.run(HangGuard.open(opened::another)), header);
         }
     }
@@ -103,13 +106,10 @@ final class AuditCommand extends Subcommand {
     }
 
     /** Returns the arguments for the child JVMs, without {@code --record}. */
-    private List<String> childArguments(Header header) {
+    private List<String> childArguments() {
         List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
         arguments.removeAll(List.of("--json", "--quiet"));
-        if (!search.seedGiven()) {
-            arguments.add("--seed=" + header.seed());
-        }
-        return arguments;
+        return output().again(arguments);
     }
 
     private int report(Audit.Verdict verdict, Header header) {
@@ -117,7 +117,7 @@ final class AuditCommand extends Subcommand {
         lines(verdict).forEach(output()::line);
         if (verdict.exit() != ExitCode.OK) {
             output().line("reproduce it with");
-            output().line(Launch.commandLine(childArguments(header)));
+            output().line(Launch.commandLine(childArguments()));
         }
         Difference difference = verdict.difference();
         output().result(JsonParts.result(verdict.exit(), verdict.message())

@@ -45,7 +45,7 @@ final class DebugCommand extends Subcommand {
     private TargetOptions configuration;
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed of a new execution (default: 1).")
-    private long seed = 1;
+    private Long seed;
 
     @Option(names = "--at", paramLabel = "N", description = "Start after step N of the schedule (default: 0).")
     private int at;
@@ -64,7 +64,12 @@ final class DebugCommand extends Subcommand {
         }
         Schedule schedule = ScheduleFile.orTarget(
                 environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
-        Header given = schedule == null ? configuration.header(subject, seed) : configuration.header(schedule);
+        if (schedule != null && seed != null) {
+            throw TargetOptions.notForSchedule("--seed");
+        }
+        Header given = schedule == null
+                ? configuration.header(subject, seed == null ? 1 : seed)
+                : configuration.header(schedule);
         Header asked = invariants.names().isEmpty()
                 ? given
                 : given.withChecks(new Checks(invariants.names(), given.checks().every()));

@@ -93,11 +93,16 @@ public final class TargetOptions {
     public Header header(Schedule schedule) {
         for (OptionSpec option : spec.options()) {
             if (!option.originalStringValues().isEmpty() && !option.longestName().startsWith("--classpath")) {
-                throw new UsageException(option.longestName() + " has no effect on a schedule; remove the option, or"
-                        + " edit the schedule's header");
+                throw notForSchedule(option.longestName());
             }
         }
         return schedule.header();
+    }
+
+    /** Returns the error for an option that only configures new executions. */
+    public static UsageException notForSchedule(String option) {
+        return new UsageException(
+                option + " has no effect on a schedule; remove the option, or edit the schedule's header");
     }
 
     public boolean nodesGiven() {
