@@ -3,7 +3,9 @@ package dev.heddle.invariants;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +43,16 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
         @Override
         public boolean awaits(Cluster cluster) {
             return cluster.startedBeforeCommands() && property.awaits(cluster);
+        }
+
+        @Override
+        public List<Query> queries(Cluster cluster) {
+            return property.queries(cluster);
+        }
+
+        @Override
+        public boolean judged() {
+            return super.judged() && property.judged();
         }
 
         @Override

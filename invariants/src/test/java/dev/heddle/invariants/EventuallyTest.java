@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,5 +52,29 @@ class EventuallyTest {
         cluster.views[1] = UP;
         assertFalse(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, true));
+    }
+
+    @Test
+    void aMonitorCanSendQueriesAndReportThatItCheckedNothing() {
+        List<Query> queries = List.of(new Query("c1", List.of("n1"), "get"));
+        Monitor own = GeneralInvariants.eventually("readable", () -> new FairEndMonitor() {
+            @Override
+            public Violation owed(Cluster nodes) {
+                return null;
+            }
+
+            @Override
+            public List<Query> queries(Cluster nodes) {
+                return queries;
+            }
+
+            @Override
+            public boolean judged() {
+                return false;
+            }
+        }).newMonitor();
+        assertEquals(queries, own.queries(cluster));
+        assertNull(own.atEnd(cluster, true));
+        assertFalse(own.judged());
     }
 }
