@@ -10,6 +10,7 @@ import dev.heddle.harness.strategy.Workload;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -40,18 +41,11 @@ import java.util.Set;
  * several alternating leaders may look stable for a moment. Members that cannot reach the leader, or that it cannot
  * reach, need not follow. Without a core nothing is promised: the only server that reaches a majority may lack entries
  * (Ng, Haridi, Carbone, "Omni-Paxos", EuroSys 2023).
+ *
+ * @param stays how long a leader must stay if links are severed, or null if nothing is promised then
  */
-final class Convergence implements Invariant {
+record Convergence(Duration stays) implements Invariant {
     static final String ID = "convergence";
-
-    private final Duration stays;
-
-    /**
-     * @param stays how long a leader must stay if links are severed, or null if nothing is promised then
-     */
-    Convergence(Duration stays) {
-        this.stays = stays;
-    }
 
     @Override
     public String id() {
@@ -121,17 +115,13 @@ final class Convergence implements Invariant {
         BitSet voters = new BitSet();
         for (int node = 0; node < cluster.size(); node++) {
             if (!(cluster.view(node) instanceof RaftView view) || view.inTransition()
-                    || node > 0 && !sameMembers(members, view.members())) {
+                    || node > 0 && !Objects.equals(members, view.members())) {
                 return false;
             }
             members = view.members();
             voters.set(node, members == null || members.contains(cluster.name(node)));
         }
         return ConnectedMajority.hasMajority(voters, cluster::connected);
-    }
-
-    private static boolean sameMembers(Set<String> some, Set<String> others) {
-        return some == null ? others == null : some.equals(others);
     }
 
     private static int leaderOf(Cluster cluster) {

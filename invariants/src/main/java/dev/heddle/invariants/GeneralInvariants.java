@@ -16,17 +16,7 @@ public final class GeneralInvariants {
 
     /** Returns the invariants that hold in every system; they are always checked. */
     public static List<Invariant> all() {
-        return List.of(noChangedMessage(), noUncaughtException());
-    }
-
-    /** Returns {@code no-uncaught-exception}: no exception leaves an actor's handler. */
-    public static Invariant noUncaughtException() {
-        return new NoUncaughtException();
-    }
-
-    /** Returns {@code no-changed-message}: a message does not change between sending and delivery. */
-    public static Invariant noChangedMessage() {
-        return new NoChangedMessage();
+        return List.of(new NoChangedMessage(), new NoUncaughtException());
     }
 
     /** Returns {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */

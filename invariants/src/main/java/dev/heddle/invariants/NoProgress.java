@@ -22,16 +22,11 @@ import java.util.function.Predicate;
  * <p>There are no false alarms for a target that makes this promise. Probes are sent when all nodes are up and
  * connected, no later message is lost, and the run lasts as long as the target claims to need. Commands that a crash, a
  * partition or a drop may have lost need no answer. A run that is still busy at its limit of deliveries is not judged.
+ *
+ * @param progress accepts the answers that count as progress
  */
-final class NoProgress implements Invariant {
+record NoProgress(Predicate<String> progress) implements Invariant {
     static final String ID = "no-progress";
-
-    private final Predicate<String> progress;
-
-    /** @param progress accepts the answers that count as progress */
-    NoProgress(Predicate<String> progress) {
-        this.progress = progress;
-    }
 
     @Override
     public String id() {

@@ -15,10 +15,6 @@ record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
         return new Model<>(spec, command -> false);
     }
 
-    S initial() {
-        return spec.initial();
-    }
-
     /** Returns the state after an operation, or null if the answer is wrong in this state. */
     S step(S state, String command, String answer) {
         S after = spec.step(state, command, answer);

@@ -11,11 +11,11 @@ import java.util.Objects;
  * @param answeredAt the time of the answer, or {@link #PENDING}
  * @param answer the text of the answer, or null while the operation is pending
  */
-public record Operation(String client, String command, int invokedAt, int answeredAt, String answer) {
+record Operation(String client, String command, int invokedAt, int answeredAt, String answer) {
     /** The time of a missing answer. The operation may take effect at any time, or never. */
-    public static final int PENDING = Integer.MAX_VALUE;
+    static final int PENDING = Integer.MAX_VALUE;
 
-    public Operation {
+    Operation {
         Objects.requireNonNull(command, "command");
         if (answeredAt <= invokedAt || (answeredAt == PENDING) != (answer == null)) {
             throw new IllegalArgumentException("an operation must be answered after its invocation: " + client + " "
@@ -24,12 +24,12 @@ public record Operation(String client, String command, int invokedAt, int answer
     }
 
     /** Returns an operation without an answer. */
-    public static Operation pending(String client, String command, int invokedAt) {
+    static Operation pending(String client, String command, int invokedAt) {
         return new Operation(client, command, invokedAt, PENDING, null);
     }
 
     /** Returns a copy with an answer. */
-    public Operation answered(int at, String text) {
+    Operation answered(int at, String text) {
         return new Operation(client, command, invokedAt, at, text);
     }
 

@@ -91,7 +91,7 @@ final class OperationHistory<S> {
         return pending;
     }
 
-    /** Returns all operations, in the order of their invocation. */
+    /** Returns a new list of all operations, in the order of their invocation. */
     List<Operation> operations() {
         List<Operation> all = new ArrayList<>();
         answered.forEach(e -> all.add(e.operation));

@@ -3,6 +3,8 @@ package dev.heddle.invariants.linearizability;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import dev.heddle.invariants.linearizability.OperationHistory.Entry;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The operations on one part of the data so far, with an order that explains their answers.
@@ -84,8 +86,36 @@ final class Part<S> {
         return verdict;
     }
 
-    /** Returns a line that explains why there is no valid order. Called only if there is none. */
+    /**
+     * Returns a line that explains why there is no valid order: the conflicting operations with their start and end
+     * times, which only show the order of events.
+     */
     String conflict() {
-        return new Conflict<>(model, history.operations(), bound).toString();
+        List<Operation> conflict = minimalConflict();
+        List<Integer> times =
+                conflict.stream().flatMap(o -> Stream.of(o.invokedAt(), o.answeredAt())).sorted().toList();
+        int others = history.answered().size() - conflict.size();
+        return conflict.stream()
+                .map(o -> o.client() + " " + o.command() + " -> " + o.answer()
+                        + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.answeredAt()) + 1) + "]")
+                .collect(Collectors.joining(", ", "", others == 0 ? "" : "; " + others + " more answered"));
+    }
+
+    /**
+     * Returns operations whose answers contradict each other. If any of these answers were ignored, there would be a
+     * valid order, or the search would reach its limit.
+     */
+    private List<Operation> minimalConflict() {
+        List<Operation> relaxed = history.operations();
+        for (int i = 0; i < relaxed.size(); i++) {
+            Operation operation = relaxed.get(i);
+            if (!operation.isPending()) {
+                relaxed.set(i, operation.relaxed());
+                if (new LinearizationSearch<>(model, relaxed, bound).run() != Verdict.NOT_LINEARIZABLE) {
+                    relaxed.set(i, operation);
+                }
+            }
+        }
+        return relaxed.stream().filter(operation -> !operation.isPending()).toList();
     }
 }

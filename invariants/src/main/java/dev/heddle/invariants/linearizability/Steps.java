@@ -37,7 +37,7 @@ final class Steps<S> {
 
     /** Returns the state before the first operation. */
     State<S> initial() {
-        return states.computeIfAbsent(model.initial(), State::new);
+        return states.computeIfAbsent(model.spec().initial(), State::new);
     }
 
     /** Returns the number of cached steps. */
