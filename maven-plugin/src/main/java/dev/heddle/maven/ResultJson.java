@@ -1,61 +1,32 @@
 package dev.heddle.maven;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A JSON object. Absent values are returned as empty strings, objects or lists.
  *
- * @param fields strings, maps and lists; numbers and booleans are strings
+ * @param fields strings, numbers, booleans, maps and lists, sorted by name
  */
-record ResultJson(Map<String, Object> fields) {
-
+record ResultJson(Map<?, ?> fields) {
+    /** Parses the first line. Some flags make a JVM print more when it exits. */
     static ResultJson parse(String text) throws IOException {
-        try (JsonParser parser = new JsonFactory().createParser(text)) {
-            parser.nextToken();
-            return of(value(parser));
+        try {
+            ConfigParseOptions json = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON);
+            return of(ConfigFactory.parseString(text.lines().findFirst().orElse(""), json).root().unwrapped());
+        } catch (ConfigException e) {
+            throw new IOException("Heddle's JVM printed invalid JSON: " + text, e);
         }
     }
 
     private static ResultJson of(Object value) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        if (value instanceof Map<?, ?> map) {
-            map.forEach((key, field) -> fields.put(String.valueOf(key), field));
-        }
-        return new ResultJson(fields);
-    }
-
-    private static Object value(JsonParser parser) throws IOException {
-        switch (parser.currentToken()) {
-            case START_OBJECT -> {
-                Map<String, Object> map = new LinkedHashMap<>();
-                while (parser.nextToken() != JsonToken.END_OBJECT) {
-                    String key = parser.currentName();
-                    parser.nextToken();
-                    map.put(key, value(parser));
-                }
-                return map;
-            }
-            case START_ARRAY -> {
-                List<Object> list = new ArrayList<>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    list.add(value(parser));
-                }
-                return list;
-            }
-            case VALUE_NULL -> {
-                return null;
-            }
-            default -> {
-                return parser.getText();
-            }
-        }
+        return new ResultJson(value instanceof Map<?, ?> map ? new TreeMap<>(map) : Map.of());
     }
 
     String text(String name) {
@@ -64,7 +35,7 @@ record ResultJson(Map<String, Object> fields) {
     }
 
     double number(String name) {
-        return text(name).isEmpty() ? 0 : Double.parseDouble(text(name));
+        return fields.get(name) instanceof Number number ? number.doubleValue() : 0;
     }
 
     boolean has(String name) {

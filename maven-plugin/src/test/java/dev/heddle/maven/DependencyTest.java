@@ -13,7 +13,7 @@ class DependencyTest {
     void thePluginDependsOnMavenTheEngineAndAReaderOfJsonOnly() {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
                         "dev.heddle.maven..", "dev.heddle.harness..", "org.apache.maven..", "org.codehaus.plexus..",
-                        "com.fasterxml.jackson.core..", "org.w3c.dom..", "org.xml.sax..", "javax.xml..", "java.."))
+                        "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..", "javax.xml..", "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }

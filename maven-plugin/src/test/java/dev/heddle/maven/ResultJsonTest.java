@@ -26,4 +26,9 @@ class ResultJsonTest {
         assertEquals("", json.object("absent").object("too").text("a"));
         assertEquals(List.of(), json.objects("absent"));
     }
+
+    @Test
+    void dotsAndSubstitutionsArePlainText() throws IOException {
+        assertEquals("${x} // <\n", ResultJson.parse("{\"a.b\":\"${x} // \\u003c\\n\"}\nmore").text("a.b"));
+    }
 }
