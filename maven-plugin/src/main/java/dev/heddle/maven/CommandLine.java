@@ -31,35 +31,28 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
 
     /** Runs a command that uses the terminal of this JVM. Returns its exit code. */
     int show(List<String> arguments) throws IOException {
-        Process process = new ProcessBuilder(command(arguments)).directory(folder.toFile()).inheritIO().start();
+        return waitFor(builder(arguments).inheritIO().start());
+    }
+
+    private static int waitFor(Process process) throws IOException {
         try {
             return process.waitFor();
         } catch (InterruptedException e) {
-            throw interrupted(e);
-        } finally {
             process.destroy();
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting for Heddle's JVM", e);
         }
     }
 
-    private static IOException interrupted(InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return new IOException("interrupted while waiting for Heddle's JVM", e);
-    }
-
-    /** Runs a command and waits for its end. Returns its JSON. */
+    /** Runs a command that has the option {@code --json}. Returns its JSON. */
     ResultJson run(List<String> arguments) throws IOException {
         Path output = Files.createTempFile("heddle-", ".json");
-        List<String> command = command(arguments);
-        command.add("--json");
         try {
-            Process process = new ProcessBuilder(command)
-                    .directory(folder.toFile())
-                    .redirectOutput(output.toFile())
-                    .start();
+            Process process = builder(arguments).redirectOutput(output.toFile()).start();
             try {
                 process.getOutputStream().close();
                 List<String> messages = logUntilMessage(process.errorReader().lines().iterator());
-                int exit = process.waitFor();
+                int exit = waitFor(process);
                 String text = Files.readString(output);
                 if (text.isBlank()) {
                     messages.forEach(log);
@@ -72,8 +65,6 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
             } finally {
                 process.destroy();
             }
-        } catch (InterruptedException e) {
-            throw interrupted(e);
         } finally {
             Files.delete(output);
         }
@@ -100,7 +91,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
                 : lines.stream().takeWhile(line -> !line.startsWith(OWN_MESSAGE) || !line.contains(error)).toList();
     }
 
-    private List<String> command(List<String> arguments) {
+    private ProcessBuilder builder(List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OWN_FLAGS);
@@ -109,6 +100,6 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
         command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
         command.add("dev.heddle.cli.Main");
         command.addAll(arguments);
-        return command;
+        return new ProcessBuilder(command).directory(folder.toFile());
     }
 }

@@ -2,6 +2,8 @@ package dev.heddle.maven;
 
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.maven.TestReport.Case;
+import dev.heddle.maven.TestReport.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,18 +117,18 @@ final class FuzzMojo extends HeddleMojo {
         List<String> violations = new ArrayList<>();
         Set<String> errors = new LinkedHashSet<>();
         for (String scenario : scenarios) {
-            TestReport report = new TestReport(scenario, List.of(fuzzed(scenario, seedOfAll)));
+            TestReport report = new TestReport(scenario, List.of(fuzz(scenario, seedOfAll)));
             violations.addAll(report(report));
             errors.addAll(report.errors());
         }
         failureFile().add(violations);
-        requireNone(errors);
+        requireNoErrors(errors);
         if (calledDirectly()) {
             requireNoViolations(violations);
         }
     }
 
-    private TestReport.Case fuzzed(String scenario, String seedOfAll) throws IOException {
+    private Case fuzz(String scenario, String seedOfAll) throws IOException {
         Long limit = executions == null && time == null ? Long.valueOf(DEFAULT_EXECUTIONS) : executions;
         Options options = new Options("fuzz", scenario)
                 .put("--seed", seedOfAll).put("--executions", limit).put("--time", time)
@@ -140,46 +142,42 @@ final class FuzzMojo extends HeddleMojo {
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))
                 + (time == null ? "" : ", " + time);
         if (json.text("outcome").equals("passed")) {
-            Words.caveats(json).forEach(caveat -> getLog().warn(scenario + ": " + caveat));
+            ResultText.caveats(json).forEach(caveat -> getLog().warn(scenario + ": " + caveat));
         }
+        double seconds = json.number("seconds");
         return switch (json.text("outcome")) {
-            case "passed" -> ended(name, json, TestReport.Ending.PASSED, "", "");
-            case "violation" -> ended(name, json, TestReport.Ending.FAILED, json.object("violation").text("headline"),
+            case "passed" -> new Case(name, seconds, Status.PASSED, "", "");
+            case "violation" -> new Case(name, seconds, Status.FAILED, json.object("violation").text("headline"),
                     found(scenario, seedOfAll, json));
-            case "rejected" -> ended(name, json, TestReport.Ending.FAILED,
-                    "rejected: " + json.object("rejected").text("what"), Words.rejected(json.object("rejected")));
-            default -> ended(name, json, TestReport.Ending.ERROR, json.text("message"), "");
+            case "rejected" -> new Case(name, seconds, Status.FAILED,
+                    "rejected: " + json.object("rejected").text("what"), ResultText.rejected(json.object("rejected")));
+            default -> new Case(name, seconds, Status.ERROR, json.text("message"), "");
         };
-    }
-
-    private static TestReport.Case ended(
-            String name, ResultJson json, TestReport.Ending ending, String message, String text) {
-        return new TestReport.Case(name, json.number("seconds"), ending, message, text);
     }
 
     /** Returns the details of a find. */
     private String found(String scenario, String seedOfAll, ResultJson json) throws IOException {
         ResultJson found = json.object("found");
         ResultJson minimized = json.object("minimized");
-        boolean small = Words.isUsable(minimized);
+        boolean small = ResultText.isUsable(minimized);
         Path schedule = Path.of(small ? minimized.text("schedule") : found.text("schedule"));
-        List<String> lines = new ArrayList<>(Words.found(found, minimized));
+        List<String> lines = new ArrayList<>(ResultText.found(found, minimized));
         if (small) {
-            lines.addAll(story(schedule.resolveSibling("minimized.trace")));
+            lines.addAll(traceLines(schedule.resolveSibling("minimized.trace")));
         }
         String invariant = json.object("violation").text("invariant");
         CorpusPlace place = CorpusPlace.of(base().resolve(corpus()),
                 CorpusPlace.name(scenario, invariant, seedOfAll), contents(schedule));
-        Path kept = shown(place.file());
+        Path kept = relative(place.file());
         lines.addAll(keeping(schedule, place));
         boolean there = keep || place.kept();
-        lines.addAll(ways((there ? kept : schedule).toString(), schedule.resolveSibling("report.html")));
+        lines.addAll(replayHints((there ? kept : schedule).toString(), schedule.resolveSibling("report.html")));
         return String.join("\n", lines);
     }
 
     /** Copies a find into the corpus, or returns the command that does. */
     private List<String> keeping(Path schedule, CorpusPlace place) throws IOException {
-        Path kept = shown(place.file());
+        Path kept = relative(place.file());
         if (place.kept()) {
             return List.of("it is in the corpus already: " + kept);
         } else if (keep) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Plugin;
@@ -24,7 +23,6 @@ import org.apache.maven.project.MavenProject;
 abstract class HeddleMojo extends AbstractMojo {
     /** The replay command, to which a file name is appended. */
     static final String REPLAY = "mvn heddle:replay -Dheddle.schedules=";
-    private static final String SUFFIX = ".schedule";
 
     @Parameter(defaultValue = "${project}", readonly = true, required = true)
     private MavenProject project;
@@ -97,7 +95,7 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /** Runs a CLI command. Returns its JSON. */
     final ResultJson heddle(Options options) throws IOException {
-        return commandLine().run(complete(options));
+        return commandLine().run(complete(options.add(List.of("--json"))));
     }
 
     /** Runs a CLI command in the terminal. Returns its exit code. */
@@ -118,18 +116,17 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     private List<String> complete(Options options) {
-        List<String> arguments = options.putAll("--classpath", usable(testClassPath))
-                .flag("--classpath-of-build", true)
-                .list();
+        List<String> existing = testClassPath.stream().filter(entry -> Files.exists(Path.of(entry))).toList();
+        List<String> arguments = options.putAll("--classpath", existing).add(List.of("--classpath-of-build")).list();
         getLog().debug("heddle " + String.join(" ", arguments));
         return arguments;
     }
 
     /** Fails the goal with the given errors, if any. */
-    final void requireNone(Collection<String> errors) throws MojoExecutionException {
+    final void requireNoErrors(Collection<String> errors) throws MojoExecutionException {
         if (!errors.isEmpty()) {
             Path tests = Path.of(project.getBuild().getTestOutputDirectory());
-            String fix = Files.exists(tests) ? "" : "; " + shown(tests) + " does not exist: compile the tests first,"
+            String fix = Files.exists(tests) ? "" : "; " + relative(tests) + " does not exist: compile the tests first,"
                     + " as in mvn test-compile heddle:" + execution.getGoal();
             throw new MojoExecutionException(String.join(System.lineSeparator(), errors) + fix);
         }
@@ -139,7 +136,7 @@ abstract class HeddleMojo extends AbstractMojo {
     final void requireNoViolations(List<String> logged) throws MojoFailureException {
         if (!logged.isEmpty()) {
             throw new MojoFailureException(Quantity.of(logged.size(), "failure") + "; see above, and the reports in "
-                    + shown(reports()));
+                    + relative(reports()));
         }
     }
 
@@ -153,22 +150,18 @@ abstract class HeddleMojo extends AbstractMojo {
         return artifact.getArtifactId().equals("heddle-cli");
     }
 
-    private static List<String> usable(List<String> classPath) {
-        return classPath.stream().filter(entry -> Files.exists(Path.of(entry))).toList();
-    }
-
     final Path base() {
         return project.getBasedir().toPath();
     }
 
     /** Relativizes a path that is inside the project. */
-    final Path shown(Path path) {
-        Path absolute = path.isAbsolute() ? path : base().resolve(path);
+    final Path relative(Path path) {
+        Path absolute = base().resolve(path);
         return absolute.startsWith(base()) ? base().relativize(absolute) : absolute;
     }
 
     final Path out() {
-        return shown(out.toPath());
+        return relative(out.toPath());
     }
 
     final Path reports() {
@@ -182,17 +175,7 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     final Path corpus() {
-        return shown(corpus.toPath());
-    }
-
-    /** Returns the schedules of the corpus, sorted by path. */
-    final List<Path> keptSchedules() throws IOException {
-        if (!corpus.isDirectory()) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(corpus.toPath())) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().map(this::shown).toList();
-        }
+        return relative(corpus.toPath());
     }
 
     /** Returns the contents of a file, or an empty text if it cannot be read. */
@@ -206,7 +189,7 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     /** Returns the explanation and the steps of a trace, without the schedule's header. */
-    final List<String> story(Path trace) {
+    final List<String> traceLines(Path trace) {
         List<String> lines = new ArrayList<>(List.of(""));
         contents(trace).lines().dropWhile(line -> !line.isEmpty()).skip(1).forEach(lines::add);
         lines.add("");
@@ -214,9 +197,8 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     /** Returns lines with a schedule's replay command and report page. */
-    final List<String> ways(String schedule, Path page) {
-        List<String> lines =
-                new ArrayList<>(List.of("replay it alone:", "  " + REPLAY + schedule));
+    final List<String> replayHints(String schedule, Path page) {
+        List<String> lines = new ArrayList<>(List.of("replay it alone:", "  " + REPLAY + schedule));
         if (Files.exists(base().resolve(page))) {
             lines.add("look at it: " + page);
         }
@@ -226,22 +208,20 @@ abstract class HeddleMojo extends AbstractMojo {
     /** Writes a report, and logs it except for errors, which the caller throws. Returns a line for each failure. */
     final List<String> report(TestReport report) throws IOException {
         report.write(reports());
-        Files.writeString(reports().resolve(report.name() + ".md"), report.markdown());
-        List<String> wrong = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         for (TestReport.Case c : report.cases()) {
             String line = report.name() + ", " + c.name() + ": " + (c.message().isEmpty() ? "passed" : c.message());
-            if (c.ending() == TestReport.Ending.ERROR) {
-                continue;
-            } else if (c.ending() == TestReport.Ending.FAILED) {
-                wrong.add(line);
-                getLog().error(line);
-            } else if (c.ending() == TestReport.Ending.SKIPPED) {
-                getLog().warn(line);
-            } else {
-                getLog().info(line);
+            switch (c.status()) {
+                case PASSED -> getLog().info(line);
+                case SKIPPED -> getLog().warn(line);
+                case FAILED -> {
+                    failures.add(line);
+                    getLog().error(line);
+                }
+                case ERROR -> { }
             }
             c.text().lines().forEach(l -> getLog().info("  " + l));
         }
-        return wrong;
+        return failures;
     }
 }

@@ -29,9 +29,9 @@ final class MinimizeMojo extends HeddleMojo {
         ResultJson json = heddle(options);
         ResultJson minimized = json.object("minimized");
         if (minimized.text("schedule").isEmpty()) {
-            requireNone(List.of(json.text("message")));
+            requireNoErrors(List.of(json.text("message")));
         }
-        Words.found(json.object("found"), minimized).stream().skip(1).forEach(getLog()::info);
-        story(Path.of(minimized.text("schedule")).resolveSibling("minimized.trace")).forEach(getLog()::info);
+        ResultText.found(json.object("found"), minimized).stream().skip(1).forEach(getLog()::info);
+        traceLines(Path.of(minimized.text("schedule")).resolveSibling("minimized.trace")).forEach(getLog()::info);
     }
 }

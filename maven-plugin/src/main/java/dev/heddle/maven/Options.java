@@ -28,11 +28,9 @@ final class Options {
         return this;
     }
 
-    /** Adds an option without a value, if wanted. */
-    Options flag(String name, boolean wanted) {
-        if (wanted) {
-            arguments.add(name);
-        }
+    /** Adds arguments as they are. */
+    Options add(List<String> more) {
+        arguments.addAll(more);
         return this;
     }
 

@@ -1,12 +1,13 @@
 package dev.heddle.maven;
 
 import dev.heddle.maven.TestReport.Case;
-import dev.heddle.maven.TestReport.Ending;
+import dev.heddle.maven.TestReport.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -32,47 +33,53 @@ final class ReplayMojo extends HeddleMojo {
 
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
-        List<String> files = schedules == null || schedules.isEmpty()
-                ? keptSchedules().stream().map(Path::toString).toList()
-                : schedules;
+        List<String> files = schedules == null || schedules.isEmpty() ? corpusSchedules() : schedules;
         if (files.isEmpty()) {
             getLog().info("there are no schedules in " + corpus());
             return;
         }
         folder = folderOfAll(base().resolve(corpus()), files.stream().map(base()::resolve).toList());
         List<Case> cases = new ArrayList<>();
-        for (ResultJson strict : replayed(files, false)) {
+        for (ResultJson strict : replay(files, false)) {
             String file = strict.text("schedule");
             boolean lenient = strict.has("divergence") && strict.has("expected");
-            ResultJson last = lenient ? replayed(List.of(file), true).get(0) : strict;
-            cases.add(judge(strict, last, last.has("violation") ? told(file, lenient) : ""));
+            ResultJson last = lenient ? replay(List.of(file), true).get(0) : strict;
+            cases.add(judge(strict, last, last.has("violation") ? details(file, lenient) : ""));
         }
         TestReport report = new TestReport("heddle.replay", cases);
         List<String> violations = report(report);
-        requireNone(report.errors());
+        requireNoErrors(report.errors());
         requireNoViolations(violations);
     }
 
+    /** Returns the schedules of the corpus, sorted by path. */
+    private List<String> corpusSchedules() throws IOException {
+        Path corpus = base().resolve(corpus());
+        try (Stream<Path> files = Files.isDirectory(corpus) ? Files.walk(corpus) : Stream.empty()) {
+            return files.sorted().map(file -> relative(file).toString()).filter(f -> f.endsWith(".schedule")).toList();
+        }
+    }
+
     /** Returns the details of a schedule. Also writes its trace and its page. */
-    private String told(String file, boolean lenient) throws IOException {
+    private String details(String file, boolean lenient) throws IOException {
         Path name = folder.relativize(normal(base().resolve(file)));
         Path trace = out().resolve(name + ".trace");
         Path page = out().resolve(name + ".html");
         Files.createDirectories(base().resolve(page).getParent());
         Files.deleteIfExists(base().resolve(page));
-        heddle(new Options("replay").flag("--lenient", lenient).put("--trace", trace).flag(file, true));
+        heddle(replayOptions(List.of(file), lenient).put("--trace", trace));
         if (!lenient) {
-            draw(page, file);
+            writePage(page, file);
         }
-        List<String> lines = new ArrayList<>(story(trace));
-        lines.addAll(ways(file, page));
+        List<String> lines = new ArrayList<>(traceLines(trace));
+        lines.addAll(replayHints(file, page));
         return String.join("\n", lines);
     }
 
     /** Writes the page, if possible. */
-    private void draw(Path page, String file) {
+    private void writePage(Path page, String file) {
         try {
-            heddle(new Options("report").put("--output", page).flag(file, true));
+            heddle(new Options("report", file).put("--output", page));
         } catch (IOException e) {
             getLog().warn("cannot write a page about " + file + ": " + e.getMessage());
         }
@@ -99,13 +106,15 @@ final class ReplayMojo extends HeddleMojo {
         return path.toAbsolutePath().normalize();
     }
 
-    private List<ResultJson> replayed(List<String> files, boolean lenient) throws IOException, MojoExecutionException {
-        Options options = new Options("replay").flag("--lenient", lenient);
-        files.forEach(file -> options.flag(file, true));
-        ResultJson json = heddle(options);
+    private static Options replayOptions(List<String> files, boolean lenient) {
+        return (lenient ? new Options("replay", "--lenient") : new Options("replay")).add(files);
+    }
+
+    private List<ResultJson> replay(List<String> files, boolean lenient) throws IOException, MojoExecutionException {
+        ResultJson json = heddle(replayOptions(files, lenient));
         List<ResultJson> all = json.objects("schedules");
         if (all.isEmpty()) {
-            requireNone(List.of(json.text("message")));
+            requireNoErrors(List.of(json.text("message")));
         }
         return all;
     }
@@ -124,19 +133,19 @@ final class ReplayMojo extends HeddleMojo {
         String difference = atEvent ? "it diverges at event " + divergence.text("event") : strict.text("message");
         String expected = atEvent ? "expected: " + divergence.text("expectedEvent") + "\n" : "";
         if (last.has("violation")) {
-            return new Case(file, 0, Ending.FAILED,
+            return new Case(file, 0, Status.FAILED,
                     last.object("violation").text("headline") + (atEvent ? ", though " + difference : ""), details);
         } else if (last.has("rejected")) {
-            return new Case(file, 0, Ending.FAILED, last.text("message"), Words.rejected(last.object("rejected")));
+            return new Case(file, 0, Status.FAILED, last.text("message"), ResultText.rejected(last.object("rejected")));
         } else if (!List.of("passed", "not-reproduced", "diverged").contains(last.text("outcome"))) {
-            return new Case(file, 0, Ending.ERROR, last.text("message"), "");
+            return new Case(file, 0, Status.ERROR, last.text("message"), "");
         } else if (!strict.text("outcome").equals("diverged")) {
-            return new Case(file, 0, Ending.PASSED, "", "");
+            return new Case(file, 0, Status.PASSED, "", "");
         } else if (!strict.has("expected")) {
-            return new Case(file, 0, Ending.FAILED, strict.text("message"),
+            return new Case(file, 0, Status.FAILED, strict.text("message"),
                     expected + "if the new behavior is intended, record the schedule again or remove it");
         }
-        return new Case(file, 0, Ending.SKIPPED, "shows no violation, but no longer replays exactly: " + difference,
+        return new Case(file, 0, Status.SKIPPED, "shows no violation, but no longer replays exactly: " + difference,
                 expected + "This is normal after the bug was fixed. If messages have changed, record the schedule"
                         + " again by fuzzing with the bug, or remove the file.");
     }

@@ -14,7 +14,7 @@ import java.util.Locale;
  */
 record TestReport(String name, List<Case> cases) {
     /** The result of a case. */
-    enum Ending {
+    enum Status {
         PASSED,
         FAILED,
         ERROR,
@@ -27,17 +27,18 @@ record TestReport(String name, List<Case> cases) {
      * @param message one line, empty if the case passed
      * @param text the details
      */
-    record Case(String name, double seconds, Ending ending, String message, String text) {}
+    record Case(String name, double seconds, Status status, String message, String text) {}
 
     /** Returns the messages of the errors. */
     List<String> errors() {
-        return cases.stream().filter(c -> c.ending() == Ending.ERROR).map(Case::message).toList();
+        return cases.stream().filter(c -> c.status() == Status.ERROR).map(Case::message).toList();
     }
 
-    /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports. */
+    /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports, and {@code <name>.md}. */
     void write(Path folder) throws IOException {
         Files.createDirectories(folder);
         Files.writeString(folder.resolve("TEST-" + name + ".xml"), xml());
+        Files.writeString(folder.resolve(name + ".md"), markdown());
     }
 
     String xml() {
@@ -45,24 +46,24 @@ record TestReport(String name, List<Case> cases) {
         lines.add("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
         lines.add(String.format(Locale.ROOT,
                 "<testsuite name=\"%s\" time=\"%.3f\" tests=\"%d\" errors=\"%d\" skipped=\"%d\" failures=\"%d\">",
-                escaped(name), cases.stream().mapToDouble(Case::seconds).sum(), cases.size(), count(Ending.ERROR),
-                count(Ending.SKIPPED), count(Ending.FAILED)));
+                escaped(name), cases.stream().mapToDouble(Case::seconds).sum(), cases.size(), count(Status.ERROR),
+                count(Status.SKIPPED), count(Status.FAILED)));
         cases.forEach(c -> lines.add(xml(c)));
         lines.add("</testsuite>");
         return String.join("\n", lines) + "\n";
     }
 
-    private long count(Ending ending) {
-        return cases.stream().filter(c -> c.ending() == ending).count();
+    private long count(Status status) {
+        return cases.stream().filter(c -> c.status() == status).count();
     }
 
     private String xml(Case c) {
         String head = String.format(Locale.ROOT, "  <testcase name=\"%s\" classname=\"%s\" time=\"%.3f\"",
                 escaped(c.name()), escaped(name), c.seconds());
-        if (c.ending() == Ending.PASSED) {
+        if (c.status() == Status.PASSED) {
             return head + "/>";
         }
-        String tag = switch (c.ending()) {
+        String tag = switch (c.status()) {
             case FAILED -> "failure";
             case ERROR -> "error";
             default -> "skipped";
@@ -75,7 +76,7 @@ record TestReport(String name, List<Case> cases) {
     String markdown() {
         StringBuilder text = new StringBuilder("## Heddle: " + name + "\n\n| | test | |\n|---|---|---|\n");
         for (Case c : cases) {
-            text.append("| ").append(c.ending().name().toLowerCase(Locale.ROOT)).append(" | ").append(cell(c.name()))
+            text.append("| ").append(c.status().name().toLowerCase(Locale.ROOT)).append(" | ").append(cell(c.name()))
                     .append(" | ").append(cell(c.message())).append(" |\n");
         }
         cases.stream().filter(c -> !c.text().isBlank()).forEach(c -> text.append("\n<details><summary>")
@@ -89,22 +90,9 @@ record TestReport(String name, List<Case> cases) {
     }
 
     /** Escapes text for XML. Illegal characters become question marks. */
-    static String escaped(String text) {
-        StringBuilder escaped = new StringBuilder();
-        text.codePoints().forEach(c -> {
-            switch (c) {
-                case '&' -> escaped.append("&amp;");
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '"' -> escaped.append("&quot;");
-                case '\n', '\t' -> escaped.append("&#").append(c).append(';');
-                default -> escaped.appendCodePoint(isXml(c) ? c : '?');
-            }
-        });
-        return escaped.toString();
-    }
-
-    private static boolean isXml(int c) {
-        return c >= 0x20 && c <= 0xD7FF || c >= 0xE000 && c <= 0xFFFD || c >= 0x10000;
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")
+                .replace("\n", "&#10;").replace("\t", "&#9;")
+                .replaceAll("[^\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
     }
 }

@@ -11,10 +11,10 @@ import org.apache.maven.plugins.annotations.Mojo;
 final class VerifyMojo extends HeddleMojo {
     @Override
     void run() throws IOException, MojoFailureException {
-        List<String> wrong = failureFile().lines();
-        if (!wrong.isEmpty()) {
-            throw new MojoFailureException(String.join(System.lineSeparator(), wrong) + System.lineSeparator()
-                    + "see above, and the reports in " + shown(reports()));
+        List<String> failures = failureFile().lines();
+        if (!failures.isEmpty()) {
+            throw new MojoFailureException(String.join(System.lineSeparator(), failures) + System.lineSeparator()
+                    + "see above, and the reports in " + relative(reports()));
         }
     }
 }

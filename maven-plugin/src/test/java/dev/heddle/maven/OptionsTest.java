@@ -12,6 +12,6 @@ class OptionsTest {
         assertEquals(List.of("fuzz", "S", "--seed", "1", "--bug", "a", "--bug", "b", "--lenient"),
                 new Options("fuzz", "S").put("--seed", 1).put("--time", null).put("--faults", " ")
                         .putAll("--bug", List.of("a", " b ")).putAll("--invariant", null)
-                        .flag("--lenient", true).flag("--quiet", false).list());
+                        .add(List.of("--lenient")).list());
     }
 }

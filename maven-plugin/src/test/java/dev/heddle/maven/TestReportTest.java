@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.maven.TestReport.Case;
-import dev.heddle.maven.TestReport.Ending;
+import dev.heddle.maven.TestReport.Status;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,10 +17,10 @@ class TestReportTest {
     private static final String HOSTILE = "a <b> & \"c\" \u0000 \ud800 | ]]>\n\tend";
 
     private static final TestReport REPORT = new TestReport("com.example.S", List.of(
-            new Case("holds", 1.25, Ending.PASSED, "", ""),
-            new Case("breaks", 0.5, Ending.FAILED, HOSTILE, HOSTILE),
-            new Case("throws", 0, Ending.ERROR, "no", ""),
-            new Case("stale", 0, Ending.SKIPPED, "old", "")));
+            new Case("holds", 1.25, Status.PASSED, "", ""),
+            new Case("breaks", 0.5, Status.FAILED, HOSTILE, HOSTILE),
+            new Case("throws", 0, Status.ERROR, "no", ""),
+            new Case("stale", 0, Status.SKIPPED, "old", "")));
 
     @Test
     void writesXmlInTheFormatThatCiReads() throws Exception {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the CLI's JSON results as text. */
-final class Words {
-    private Words() {}
+final class ResultText {
+    private ResultText() {}
 
     static String rejected(ResultJson rejected) {
         List<String> lines = new ArrayList<>();

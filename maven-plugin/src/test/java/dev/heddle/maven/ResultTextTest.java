@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class WordsTest {
+class ResultTextTest {
     @Test
     void aScheduleThatFailedVerificationIsNotOffered() throws IOException {
         ResultJson failed = ResultJson.parse("{\"schedule\":\"a\",\"verified\":false}");
-        List<String> lines = Words.found(failed, failed);
+        List<String> lines = ResultText.found(failed, failed);
         assertEquals(2, lines.size(), lines.toString());
         assertTrue(lines.get(1).startsWith("not verified"), lines.toString());
     }
@@ -19,6 +19,7 @@ class WordsTest {
     @Test
     void aPassNamesTheChecksThatDecidedNothing() throws IOException {
         assertEquals(List.of("not checked: no commands", "no-progress: undecided in 3 executions"),
-                Words.caveats(ResultJson.parse("{\"unchecked\":[\"no commands\"],\"undecided\":{\"no-progress\":3}}")));
+                ResultText.caveats(ResultJson.parse(
+                        "{\"unchecked\":[\"no commands\"],\"undecided\":{\"no-progress\":3}}")));
     }
 }
