@@ -1,19 +1,13 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.benchmarks.ExecutionProbe.Unit;
-import dev.heddle.cli.targets.Catalog;
-import dev.heddle.examples.raft.RaftScenario;
 import dev.heddle.harness.fuzz.Durations;
 import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.run.RunOptions;
-import dev.heddle.harness.run.Target;
-import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
 import dev.heddle.report.json.Json;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A benchmark of deliveries, executions and replays per second, with plain Akka as the baseline. Started by
@@ -21,26 +15,17 @@ import java.util.TreeMap;
  */
 public final class Benchmarks {
     private static final String USAGE = "usage: benchmarks/run [--json] [--time DURATION] [--only FIGURE]";
-    private static final int NODES = 4;
-    /** The number of deliveries per ring execution, large enough to make the startup cost negligible. */
-    private static final int RING_DELIVERIES = 10_000;
-    private static final int EXECUTION_DELIVERIES = 200;
-    private static final int REPLAY_DELIVERIES = 25;
-
-    private static final String PLAIN = "plainAkkaInlineDeliveriesPerSecond";
-    private static final String CONTROLLED = "controlledDeliveriesPerSecond";
-    private static final String ON_RAFT = "raftDeliveriesPerSecond";
-    private static final String SIMULATED = "simulatedEventsPerSecond";
-    private static final String EXECUTIONS = "executionsPerSecond";
-    private static final String REPLAYS = "replaysPerSecond";
-    private static final List<String> FIGURES = List.of(PLAIN, CONTROLLED, ON_RAFT, SIMULATED, EXECUTIONS, REPLAYS);
     private static final String ONE_JOB = "one worker";
     private static final String TWO_JOBS = "two workers";
+
+    private final Rates rates = new Rates();
+    private final Json result = new Json();
+    private final List<String> lines = new ArrayList<>();
 
     private Benchmarks() {}
 
     /** Measures for the given time and prints the results, as text or as one JSON object. */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         boolean json = false;
         String time = "35s";
         String only = null;
@@ -59,10 +44,16 @@ public final class Benchmarks {
         if (nanos == 0) {
             fail("invalid duration '" + time + "': " + Durations.FORM);
         }
-        if (only != null && !FIGURES.contains(only)) {
-            fail("unknown figure '" + only + "' (known figures: " + String.join(", ", FIGURES) + ")");
+        List<String> keys = Stream.of(Throughput.values()).map(figure -> figure.key).toList();
+        Benchmarks benchmarks = new Benchmarks();
+        if (only == null) {
+            benchmarks.measureAll(nanos);
+        } else if (keys.contains(only)) {
+            benchmarks.measureOne(Throughput.values()[keys.indexOf(only)], nanos);
+        } else {
+            fail("unknown figure '" + only + "' (known figures: " + String.join(", ", keys) + ")");
         }
-        System.out.println(only == null ? measureAll(nanos, json) : measureOne(only, nanos, json));
+        System.out.println(json ? benchmarks.result : String.join("\n", benchmarks.lines));
         System.exit(0);
     }
 
@@ -71,74 +62,40 @@ public final class Benchmarks {
         System.exit(2);
     }
 
-    private static String measureAll(long nanos, boolean json) throws IOException {
+    private void measureAll(long nanos) throws IOException, InterruptedException {
         long end = WallClock.nanos() + nanos;
         double startMillis = StartProbe.startMillis(nanos / 6);
-        Rates rates = new Rates();
-        FIGURES.forEach(figure -> rates.add(figure, probe(figure)));
-        rates.add(ONE_JOB, new CampaignProbe("raft", Benchmarks::raft, 1));
-        rates.add(TWO_JOBS, new CampaignProbe("raft", Benchmarks::raft, 2));
+        List<Throughput> figures = List.of(Throughput.values());
+        figures.forEach(figure -> rates.add(figure.key, figure.probe()));
+        rates.add(ONE_JOB, new CampaignProbe(1));
+        rates.add(TWO_JOBS, new CampaignProbe(2));
         rates.measureUntil(end);
-        return json ? json(rates, startMillis).toString() : text(rates, startMillis);
-    }
-
-    /** Measures one figure. As in a campaign, the JIT compiler then sees only one target and one timing model. */
-    private static String measureOne(String figure, long nanos, boolean json) {
-        Rates rates = new Rates();
-        rates.add(figure, probe(figure));
-        rates.measureUntil(WallClock.nanos() + nanos);
-        return json ? new Json().put(figure, Math.round(rates.of(figure))).toString() : line(rates.of(figure), figure);
-    }
-
-    private static Probe probe(String figure) {
-        RunOptions options = RunOptions.on(NetworkKind.FIFO);
-        return switch (figure) {
-            case PLAIN -> new PlainRing(NODES);
-            case CONTROLLED -> new ExecutionProbe(
-                    target(RingScenario.class), options.withMaxDeliveries(RING_DELIVERIES), Unit.DELIVERIES);
-            case ON_RAFT -> new ExecutionProbe(raft(), options, Unit.DELIVERIES);
-            case SIMULATED -> new ExecutionProbe(raft(), options.withTiming(Timing.SIMULATED), Unit.EVENTS);
-            case EXECUTIONS -> new ExecutionProbe(
-                    raft(), options.withMaxDeliveries(EXECUTION_DELIVERIES), Unit.EXECUTIONS);
-            case REPLAYS -> new ReplayProbe("raft", raft(), REPLAY_DELIVERIES);
-            default -> throw new IllegalArgumentException("unknown figure " + figure);
-        };
-    }
-
-    static Target raft() {
-        return target(RaftScenario.class);
-    }
-
-    private static Target target(Class<?> scenario) {
-        return Catalog.scenario(scenario).create(NODES, NetworkKind.FIFO, List.of(), new TreeMap<>());
-    }
-
-    private static Json json(Rates rates, double startMillis) {
-        Json json = new Json();
-        for (String name : FIGURES) {
-            json.put(name, Math.round(rates.of(name)));
-        }
-        return json.put("jobsScaling", Json.rounded(rates.ratio(TWO_JOBS, ONE_JOB)))
+        figures.forEach(figure -> addRate(figure.key, figure.unit));
+        double overPlain = rates.ratio(Throughput.CONTROLLED.key, Throughput.PLAIN.key);
+        double scaling = rates.ratio(TWO_JOBS, ONE_JOB);
+        addLine(100 * overPlain, "% of plain Akka's speed under control");
+        addLine(100 * scaling, "% of one worker's deliveries with two workers");
+        addLine(startMillis, "ms from the start of a process to its first delivery");
+        result.put("jobsScaling", Json.rounded(scaling))
                 .put("startMillis", Math.round(startMillis))
-                .put("controlledOverPlain", Json.rounded(rates.ratio(CONTROLLED, PLAIN)))
+                .put("controlledOverPlain", Json.rounded(overPlain))
                 .put("cores", Runtime.getRuntime().availableProcessors())
                 .put("jdk", Runtime.version().toString());
     }
 
-    private static String text(Rates rates, double startMillis) {
-        return String.join("\n",
-                line(rates.of(PLAIN), "deliveries/s, plain Akka on one thread (trivial actor)"),
-                line(rates.of(CONTROLLED), "deliveries/s under control (trivial actor)"),
-                line(rates.of(ON_RAFT), "deliveries/s on the Raft, all invariants after each"),
-                line(rates.of(SIMULATED), "events/s on the Raft in simulated time, all invariants after each"),
-                line(rates.of(EXECUTIONS), "executions/s of " + EXECUTION_DELIVERIES + " deliveries on the Raft"),
-                line(rates.of(REPLAYS), "replays/s of " + REPLAY_DELIVERIES + " deliveries on the Raft"),
-                line(100 * rates.ratio(CONTROLLED, PLAIN), "% of plain Akka's speed under control"),
-                line(100 * rates.ratio(TWO_JOBS, ONE_JOB), "% of one worker's deliveries with two workers"),
-                line(startMillis, "ms from the start of a process to its first delivery"));
+    /** Measures one figure. As in a campaign, the JIT compiler then sees only one target and one timing model. */
+    private void measureOne(Throughput figure, long nanos) {
+        rates.add(figure.key, figure.probe());
+        rates.measureUntil(WallClock.nanos() + nanos);
+        addRate(figure.key, figure.key);
     }
 
-    private static String line(double value, String unit) {
-        return String.format(Locale.ROOT, "%,12.0f  %s", value, unit);
+    private void addRate(String key, String unit) {
+        result.put(key, Math.round(rates.of(key)));
+        addLine(rates.of(key), unit);
+    }
+
+    private void addLine(double value, String unit) {
+        lines.add(String.format(Locale.ROOT, "%,12.0f  %s", value, unit));
     }
 }

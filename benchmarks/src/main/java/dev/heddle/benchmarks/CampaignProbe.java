@@ -8,27 +8,22 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Strategies;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A probe that counts the deliveries of a whole campaign. */
+/** A probe that counts the deliveries of a whole campaign on the Raft. */
 final class CampaignProbe implements Probe {
-    private final String name;
-    private final Supplier<Target> targets;
     private final int jobs;
     private long seed;
 
-    public CampaignProbe(String name, Supplier<Target> targets, int jobs) {
-        this.name = name;
-        this.targets = targets;
+    CampaignProbe(int jobs) {
         this.jobs = jobs;
     }
 
     @Override
     public long work(long nanos) {
-        Target target = targets.get();
+        Target target = Throughput.raft();
         CampaignOptions options = new CampaignOptions(
-                Header.of(name, target.nodes().size(), ++seed),
+                Header.of("raft", target.nodes().size(), ++seed),
                 target.invariants().stream().map(Invariant::id).collect(Collectors.toSet()),
                 RunOptions.on(NetworkKind.FIFO),
                 Strategies.all().get(0),
@@ -37,11 +32,6 @@ final class CampaignProbe implements Probe {
                 nanos,
                 jobs,
                 true);
-        return new Campaign(targets, options).run(() -> {}).tally().deliveries();
-    }
-
-    @Override
-    public void close() {
-        // Each campaign closes its own systems.
+        return new Campaign(Throughput::raft, options).run(() -> {}).tally().deliveries();
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
@@ -17,7 +16,7 @@ import java.util.Map;
  * A probe that runs executions like a single-worker campaign: it records events and checks all invariants after each
  * delivery.
  */
-final class ExecutionProbe implements Probe {
+final class ExecutionProbe implements Probe, AutoCloseable {
     private static final long SEED = 1;
 
     private final Coordinator coordinator;
@@ -29,7 +28,7 @@ final class ExecutionProbe implements Probe {
     /** The unit of work. Events are deliveries, commands and faults. */
     enum Unit { EXECUTIONS, DELIVERIES, EVENTS }
 
-    public ExecutionProbe(Target target, RunOptions options, Unit unit) {
+    ExecutionProbe(Target target, RunOptions options, Unit unit) {
         coordinator = new Coordinator(target, target.invariants(), options);
         settings = settings(target);
         this.unit = unit;
@@ -42,16 +41,11 @@ final class ExecutionProbe implements Probe {
 
     @Override
     public long work(long nanos) {
-        long end = WallClock.nanos() + nanos;
-        long done = 0;
-        while (WallClock.nanos() < end) {
-            done += one();
-        }
-        return done;
+        return Probe.repeat(nanos, this::one);
     }
 
     /** Runs one execution and returns the units of work completed. */
-    public long one() {
+    long one() {
         NumberedExecution execution = new NumberedExecution(SEED, next++);
         Strategy strategy = Strategies.all().get(0).create(settings, execution.rng());
         steps = 0;

@@ -5,10 +5,8 @@ import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
 import java.util.ArrayDeque;
-import java.util.List;
-import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 
 /**
  * An executor that runs Akka's dispatchers on the thread that calls {@link #runOne}. Akka instantiates it by
@@ -23,14 +21,12 @@ public final class InlineExecutor extends ExecutorServiceConfigurator {
         super(config, prerequisites);
     }
 
-    /** Runs the oldest task. Returns false if there is none. */
-    static boolean runOne(ArrayDeque<Runnable> queue) {
+    /** Runs the oldest task, if there is one. */
+    static void runOne(ArrayDeque<Runnable> queue) {
         Runnable task = queue.poll();
-        if (task == null) {
-            return false;
+        if (task != null) {
+            task.run();
         }
-        task.run();
-        return true;
     }
 
     /** Returns this thread's task queue, shared by all dispatchers created on this thread. */
@@ -40,38 +36,11 @@ public final class InlineExecutor extends ExecutorServiceConfigurator {
 
     @Override
     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threadFactory) {
-        return () -> new AbstractExecutorService() {
-            private boolean down;
-
+        // The pool never starts a thread; it only provides the methods for shutting down.
+        return () -> new ScheduledThreadPoolExecutor(0) {
             @Override
             public void execute(Runnable task) {
                 queue.add(task);
-            }
-
-            @Override
-            public void shutdown() {
-                down = true;
-            }
-
-            @Override
-            public List<Runnable> shutdownNow() {
-                down = true;
-                return List.of();
-            }
-
-            @Override
-            public boolean isShutdown() {
-                return down;
-            }
-
-            @Override
-            public boolean isTerminated() {
-                return down;
-            }
-
-            @Override
-            public boolean awaitTermination(long timeout, TimeUnit unit) {
-                return true;
             }
         };
     }

@@ -23,13 +23,11 @@ final class PlainRing implements Probe {
     private static final int BATCH = 64;
 
     private final ArrayDeque<Runnable> queue = InlineExecutor.ofThisThread();
-    private final ActorRef[] ring;
-    private final ActorSystem system;
     private final long[] delivered = {0};
 
-    public PlainRing(int actors) {
-        ring = new ActorRef[actors];
-        system = draining(() -> ActorSystem.create("plain",
+    PlainRing(int actors) {
+        ActorRef[] ring = new ActorRef[actors];
+        ActorSystem system = draining(() -> ActorSystem.create("plain",
                 ConfigFactory.parseString(CONFIG)
                         .withFallback(ConfigFactory.load(PlainRing.class.getClassLoader()))));
         for (int i = 0; i < actors; i++) {
@@ -50,27 +48,14 @@ final class PlainRing implements Probe {
         return delivered[0] - before;
     }
 
-    @Override
-    public void close() {
-        system.terminate();
-        for (int i = 0; i < 1_000_000 && !system.whenTerminated().isCompleted(); i++) {
-            InlineExecutor.runOne(queue);
-        }
-    }
-
-    private void runAll() {
-        boolean more = true;
-        while (more) {
-            more = InlineExecutor.runOne(queue);
-        }
-    }
-
     /** Evaluates {@code body}, running queued tasks whenever Akka blocks, as it does during startup. */
     private <T> T draining(Function0<T> body) {
         return BlockContext.withBlockContext(new BlockContext() {
             @Override
             public <R> R blockOn(Function0<R> thunk, CanAwait permission) {
-                runAll();
+                while (!queue.isEmpty()) {
+                    queue.remove().run();
+                }
                 return thunk.apply();
             }
         }, body);

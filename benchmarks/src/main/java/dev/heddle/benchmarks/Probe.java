@@ -1,10 +1,20 @@
 package dev.heddle.benchmarks;
 
-/** A workload whose throughput is measured. */
-interface Probe extends AutoCloseable {
+import dev.heddle.harness.fuzz.WallClock;
+import java.util.function.LongSupplier;
+
+/** A workload whose throughput is measured. Its actor systems end with the process. */
+interface Probe {
     /** Runs for about {@code nanos} nanoseconds and returns the units of work completed. */
     long work(long nanos);
 
-    @Override
-    void close();
+    /** Repeats a step for about {@code nanos} nanoseconds and returns the sum of its units of work. */
+    static long repeat(long nanos, LongSupplier step) {
+        long end = WallClock.nanos() + nanos;
+        long done = 0;
+        while (WallClock.nanos() < end) {
+            done += step.getAsLong();
+        }
+        return done;
+    }
 }

@@ -2,7 +2,6 @@ package dev.heddle.benchmarks;
 
 import dev.heddle.harness.fuzz.WallClock;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,7 @@ final class Rates {
     private final Map<String, Probe> probes = new LinkedHashMap<>();
     private final Map<String, List<Double>> rates = new LinkedHashMap<>();
 
-    /** Adds a probe. {@link #measureUntil} closes it. */
-    public void add(String name, Probe probe) {
+    void add(String name, Probe probe) {
         probes.put(name, probe);
         rates.put(name, new ArrayList<>());
     }
@@ -29,7 +27,7 @@ final class Rates {
      * Runs all rounds, aiming to finish at {@code endNanos} on the {@link WallClock}. If a slice overruns, the
      * remaining slices are shortened.
      */
-    public void measureUntil(long endNanos) {
+    void measureUntil(long endNanos) {
         int slices = (WARM_UPS + ROUNDS) * probes.size();
         for (int round = 0; round < WARM_UPS + ROUNDS; round++) {
             for (Map.Entry<String, Probe> probe : probes.entrySet()) {
@@ -41,16 +39,15 @@ final class Rates {
                 }
             }
         }
-        probes.values().forEach(Probe::close);
     }
 
     /** Returns the median rate of a probe, in units per second. */
-    public double of(String name) {
+    double of(String name) {
         return median(rates.get(name));
     }
 
     /** Returns the median ratio of two probes, measured within the same round. */
-    public double ratio(String name, String to) {
+    double ratio(String name, String to) {
         List<Double> ratios = new ArrayList<>();
         for (int i = 0; i < ROUNDS; i++) {
             ratios.add(rates.get(name).get(i) / rates.get(to).get(i));
@@ -59,9 +56,7 @@ final class Rates {
     }
 
     /** Returns the median, or the upper of the two middle values if the count is even. */
-    public static double median(List<Double> values) {
-        List<Double> sorted = new ArrayList<>(values);
-        Collections.sort(sorted);
-        return sorted.get(sorted.size() / 2);
+    static double median(List<Double> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
     }
 }

@@ -6,9 +6,7 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.NetworkKind;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +27,7 @@ final class StartProbe {
      *
      * @param nanos the time budget; at least one run is always measured
      */
-    static double startMillis(long nanos) throws IOException {
+    static double startMillis(long nanos) throws IOException, InterruptedException {
         List<String> command = command();
         long begin = WallClock.nanos();
         once(command);
@@ -43,7 +41,7 @@ final class StartProbe {
     /** Makes one delivery in this process, and prints a line. */
     public static void main(String[] args) {
         try (ExecutionProbe probe = new ExecutionProbe(
-                Benchmarks.raft(), RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(1), Unit.DELIVERIES)) {
+                Throughput.raft(), RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(1), Unit.DELIVERIES)) {
             probe.one();
             System.out.println(DELIVERED);
         }
@@ -59,13 +57,12 @@ final class StartProbe {
         return command;
     }
 
-    private static double once(List<String> command) throws IOException {
+    private static double once(List<String> command) throws IOException, InterruptedException {
         long start = WallClock.nanos();
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        try (BufferedReader out =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+        try (BufferedReader out = process.inputReader()) {
             String line = out.readLine();
             long end = WallClock.nanos();
             if (!DELIVERED.equals(line)) {
@@ -73,9 +70,6 @@ final class StartProbe {
             }
             process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
             return (end - start) / 1e6;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for a process to start", e);
         } finally {
             process.destroyForcibly();
         }

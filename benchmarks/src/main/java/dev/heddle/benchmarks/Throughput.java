@@ -1,0 +1,79 @@
+package dev.heddle.benchmarks;
+
+import dev.heddle.benchmarks.ExecutionProbe.Unit;
+import dev.heddle.cli.targets.Catalog;
+import dev.heddle.examples.raft.RaftScenario;
+import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Outcome;
+import java.util.List;
+import java.util.TreeMap;
+
+/** The throughputs that are reported, each with its workload. */
+enum Throughput {
+    PLAIN("plainAkkaInlineDeliveriesPerSecond", "deliveries/s, plain Akka on one thread (trivial actor)"),
+    CONTROLLED("controlledDeliveriesPerSecond", "deliveries/s under control (trivial actor)"),
+    RAFT("raftDeliveriesPerSecond", "deliveries/s on the Raft, all invariants after each"),
+    SIMULATED("simulatedEventsPerSecond", "events/s on the Raft in simulated time, all invariants after each"),
+    EXECUTIONS("executionsPerSecond", "executions/s of 200 deliveries on the Raft"),
+    REPLAYS("replaysPerSecond", "replays/s of 25 deliveries on the Raft");
+
+    private static final int NODES = 4;
+
+    /** The name in JSON and for {@code --only}. */
+    final String key;
+    final String unit;
+
+    Throughput(String key, String unit) {
+        this.key = key;
+        this.unit = unit;
+    }
+
+    Probe probe() {
+        RunOptions options = RunOptions.on(NetworkKind.FIFO);
+        return switch (this) {
+            case PLAIN -> new PlainRing(NODES);
+            // Long executions make the cost of starting the ring negligible.
+            case CONTROLLED -> new ExecutionProbe(
+                    target(RingScenario.class), options.withMaxDeliveries(10_000), Unit.DELIVERIES);
+            case RAFT -> new ExecutionProbe(raft(), options, Unit.DELIVERIES);
+            case SIMULATED -> new ExecutionProbe(raft(), options.withTiming(Timing.SIMULATED), Unit.EVENTS);
+            case EXECUTIONS -> new ExecutionProbe(raft(), options.withMaxDeliveries(200), Unit.EXECUTIONS);
+            case REPLAYS -> replays(raft(), options, 25);
+        };
+    }
+
+    /** Returns a probe that repeatedly replays one short schedule in strict mode, as a minimizer does. */
+    private static Probe replays(Target target, RunOptions options, int deliveries) {
+        Schedule schedule;
+        try (ExecutionProbe original =
+                new ExecutionProbe(target, options.withMaxDeliveries(deliveries), Unit.DELIVERIES)) {
+            while (original.one() < deliveries) {
+                // Runs executions until one reaches the maximal length.
+            }
+            schedule = new Schedule(Header.of("raft", NODES, original.lastSeed()), original.lastEvents());
+        }
+        Replayer replayer = new Replayer(target, target.invariants(), options);
+        return nanos -> Probe.repeat(nanos, () -> {
+            Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
+            if (!(outcome instanceof Outcome.Passed)) {
+                throw new IllegalStateException("the benchmark's own schedule does not replay: " + outcome);
+            }
+            return 1;
+        });
+    }
+
+    static Target raft() {
+        return target(RaftScenario.class);
+    }
+
+    private static Target target(Class<?> scenario) {
+        return Catalog.scenario(scenario).create(NODES, NetworkKind.FIFO, List.of(), new TreeMap<>());
+    }
+}
