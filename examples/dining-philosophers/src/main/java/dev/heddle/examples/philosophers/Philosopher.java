@@ -34,16 +34,6 @@ final class Philosopher extends AbstractActorWithTimers {
         forks = rightFirst ? List.of(neighbour, leftFork) : List.of(leftFork, neighbour);
     }
 
-    /** Returns the number of clients waiting for this philosopher to dine. */
-    int guests() {
-        return guests.size();
-    }
-
-    /** Returns the number of forks that this philosopher holds. */
-    int held() {
-        return held;
-    }
-
     @Override
     public Receive createReceive() {
         return receiveBuilder()

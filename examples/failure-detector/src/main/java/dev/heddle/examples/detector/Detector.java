@@ -41,11 +41,6 @@ class Detector extends AbstractActorWithTimers {
         return Collections.unmodifiableSortedSet(suspects);
     }
 
-    /** Returns the number of wrong suspicions. */
-    int mistakes() {
-        return mistakes.values().stream().mapToInt(Integer::intValue).sum();
-    }
-
     @Override
     public Receive createReceive() {
         return receiveBuilder()

@@ -9,10 +9,10 @@ import java.util.Map;
  * @param report the public report of the bug
  * @param scenario the simple name of the scenario that triggers the bug
  * @param affected an affected version
- * @param sound a version without the bug, or null if there is none under the Apache licence
- * @param remedy scenario options that avoid the bug when testing the {@code sound} version
+ * @param unaffected a version without the bug, or null if there is none under the Apache licence
+ * @param remedy scenario options that avoid the bug when testing the {@code unaffected} version
  */
-record KnownBug(String report, String scenario, String affected, String sound, Map<String, String> remedy) {
+record KnownBug(String report, String scenario, String affected, String unaffected, Map<String, String> remedy) {
     static final String OLD = "2.6.0";
     static final String NEW = "2.6.21";
 

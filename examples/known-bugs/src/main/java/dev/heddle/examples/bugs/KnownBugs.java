@@ -49,10 +49,11 @@ public final class KnownBugs {
         List<KnownBug> all = Stream.of(KnownBug.OF_ACTORS, KnownBug.OF_CLUSTERS).flatMap(List::stream).toList();
         for (KnownBug bug : all) {
             String affected = search.inAffected(bug);
-            String sound = search.inSound(bug);
-            allRight &= affected.startsWith("found") && (bug.sound() == null || sound.startsWith("silent"));
+            String unaffected = search.inUnaffected(bug);
+            allRight &= affected.startsWith("found") && (bug.unaffected() == null || unaffected.startsWith("silent"));
             System.out.printf("%-12s %-20s %-42s %s%n", bug.report(), bug.scenario(),
-                    bug.affected() + ": " + affected, bug.sound() == null ? "none" : bug.sound() + ": " + sound);
+                    bug.affected() + ": " + affected,
+                    bug.unaffected() == null ? "none" : bug.unaffected() + ": " + unaffected);
         }
         System.exit(allRight ? 0 : 1);
     }
@@ -61,8 +62,8 @@ public final class KnownBugs {
         return search(bug.scenario(), bug.affected(), Map.of());
     }
 
-    String inSound(KnownBug bug) throws IOException {
-        return bug.sound() == null ? "" : search(bug.scenario(), bug.sound(), bug.remedy());
+    String inUnaffected(KnownBug bug) throws IOException {
+        return bug.unaffected() == null ? "" : search(bug.scenario(), bug.unaffected(), bug.remedy());
     }
 
     /** Runs executions until one violates a property, and returns the result as text. */

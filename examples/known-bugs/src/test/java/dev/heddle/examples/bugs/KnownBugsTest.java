@@ -27,16 +27,16 @@ class KnownBugsTest {
     void actorBugIsFoundOnlyInTheAffectedVersion(KnownBug bug) throws IOException {
         String affected = SEARCH.inAffected(bug);
         assertTrue(affected.startsWith("found"), affected);
-        String sound = SEARCH.inSound(bug);
-        assertTrue(bug.sound() == null || sound.startsWith("silent"), sound);
+        String unaffected = SEARCH.inUnaffected(bug);
+        assertTrue(bug.unaffected() == null || unaffected.startsWith("silent"), unaffected);
     }
 
     @ParameterizedTest
     @MethodSource("ofClusters")
     void clusterFailsOnlyWithTheAffectedVersion(KnownBug bug) throws Exception {
         assertInstanceOf(Outcome.Violated.class, SEARCH.replay(bug.scenario(), bug.affected()));
-        if (bug.sound() != null) {
-            assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.sound()));
+        if (bug.unaffected() != null) {
+            assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
         }
     }
 }

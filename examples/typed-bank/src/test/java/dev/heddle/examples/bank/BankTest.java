@@ -48,7 +48,7 @@ class BankTest {
     private static final int SEEDS = 5;
     private static final List<String> LOST_UPDATE = List.of("lost-update");
     private static final Path FOLDER = Path.of(System.getProperty("basedir", "."));
-    private static final TargetClassPath REALM = TargetClassPath.open(classPath(), BankTest.class.getClassLoader());
+    private static final TargetClassPath WOVEN = TargetClassPath.open(classPath(), BankTest.class.getClassLoader());
     private static final TargetFactory TARGETS = targets();
 
     private static List<Path> classPath() {
@@ -62,9 +62,9 @@ class BankTest {
 
     private static TargetFactory targets() {
         try {
-            return (TargetFactory) REALM.load("dev.heddle.akka.ScenarioTargets")
+            return (TargetFactory) WOVEN.load("dev.heddle.akka.ScenarioTargets")
                     .getConstructor(Class.class, String.class)
-                    .newInstance(REALM.load("dev.heddle.examples.bank.BankScenario"), "");
+                    .newInstance(WOVEN.load("dev.heddle.examples.bank.BankScenario"), "");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -72,7 +72,7 @@ class BankTest {
 
     @AfterAll
     static void close() {
-        REALM.close();
+        WOVEN.close();
     }
 
     private static Target target(int nodes, List<String> bugs) {
