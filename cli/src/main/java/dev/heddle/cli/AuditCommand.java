@@ -1,6 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
@@ -22,10 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heddle audit}: repeats executions in different environments and compares them. */
 @Command(
@@ -56,12 +53,6 @@ final class AuditCommand extends Subcommand {
             paramLabel = "FILE",
             description = "Only record the executions to a file.")
     private Path record;
-
-    @Mixin
-    private OutputOptions display;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws Exception {
@@ -107,9 +98,7 @@ final class AuditCommand extends Subcommand {
 
     /** Returns the arguments for the child JVMs, without {@code --record}. */
     private List<String> childArguments() {
-        List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
-        arguments.removeAll(List.of("--json", "--quiet"));
-        return output().again(arguments);
+        return output().argumentsWithSeed().stream().filter(a -> !a.equals("--json") && !a.equals("--quiet")).toList();
     }
 
     private int report(Audit.Verdict verdict, Header header) {

@@ -17,40 +17,36 @@ import picocli.CommandLine.Spec;
         scope = ScopeType.INHERIT,
         versionProvider = Versions.class,
         sortOptions = false,
-        usageHelpWidth = 100,
-        showDefaultValues = false)
+        usageHelpWidth = 100)
 final class CommandTree implements Runnable {
     final Environment environment;
     final Output output;
-    final ErrorReporter failures;
 
     @Spec
     private CommandSpec spec;
 
-    private CommandTree(Environment environment, Output output, ErrorReporter failures) {
+    private CommandTree(Environment environment, Output output) {
         this.environment = environment;
         this.output = output;
-        this.failures = failures;
     }
 
     /** Returns the root command with all subcommands. */
-    static CommandLine of(Environment environment, Output output, ErrorReporter failures) {
-        return new CommandLine(new CommandTree(environment, output, failures))
-                .addSubcommand(new FuzzCommand())
-                .addSubcommand(new MergeCommand())
-                .addSubcommand(new ReplayCommand())
-                .addSubcommand(new MinimizeCommand())
-                .addSubcommand(new DebugCommand())
-                .addSubcommand(new ReportCommand())
+    static CommandLine of(Environment environment, Output output) {
+        return new CommandLine(new CommandTree(environment, output))
+                .addSubcommand(Output.withOptions(new FuzzCommand()))
+                .addSubcommand(Output.withOptions(new MergeCommand()))
+                .addSubcommand(Output.withOptions(new ReplayCommand()))
+                .addSubcommand(Output.withOptions(new MinimizeCommand()))
+                .addSubcommand(Output.withOptions(new DebugCommand()))
+                .addSubcommand(Output.withOptions(new ReportCommand()))
                 .addSubcommand(new ExportCommand())
-                .addSubcommand(new AuditCommand())
-                .addSubcommand(new ListCommand())
+                .addSubcommand(Output.withOptions(new AuditCommand()))
+                .addSubcommand(Output.withOptions(new ListCommand()))
                 .addSubcommand("completion", new AutoComplete.GenerateCompletion())
                 .setOut(new PrintWriter(environment.out(), true))
                 .setErr(new PrintWriter(environment.err(), true))
-                .setUnmatchedOptionsArePositionalParams(false)
-                .setParameterExceptionHandler(failures)
-                .setExecutionExceptionHandler(failures);
+                .setParameterExceptionHandler(new ErrorReporter(output))
+                .setExecutionExceptionHandler(new ErrorReporter(output));
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.heddle.cli.console.Console;
 import dev.heddle.cli.console.PlainConsole;
 import dev.heddle.cli.console.TerminalConsole;
 import dev.heddle.cli.option.InvariantOption;
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.text.Terminal;
 import dev.heddle.debugger.DebuggerException;
@@ -52,9 +51,6 @@ final class DebugCommand extends Subcommand {
 
     @Mixin
     private InvariantOption invariants;
-
-    @Mixin
-    private OutputOptions display;
 
     @Override
     public Integer call() {
@@ -110,7 +106,7 @@ final class DebugCommand extends Subcommand {
         Interpreter interpreter = new Interpreter(session, screen);
         try (Console opened = console(interpreter, session::interrupt)) {
             console.set(opened);
-            if (!display.quiet()) {
+            if (!output().quiet()) {
                 greet(session, events, screen);
                 interpreter.where();
             }

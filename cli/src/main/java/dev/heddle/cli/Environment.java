@@ -30,15 +30,6 @@ record Environment(
         Catalog catalog,
         FreshJvm freshJvm,
         Interrupts interrupts) {
-
-    Environment(PrintStream out, PrintStream err, Catalog catalog, FreshJvm freshJvm) {
-        this(System.in, out, err, catalog, freshJvm);
-    }
-
-    Environment(InputStream in, PrintStream out, PrintStream err, Catalog catalog, FreshJvm freshJvm) {
-        this(in, out, err, catalog, freshJvm, new Interrupts());
-    }
-
     /** Finds and configures a target. */
     ResolvedTarget open(Header header, ClassPathOption classPath) {
         List<Path> paths = classPath.pathsFor(header.target(), catalog.names());

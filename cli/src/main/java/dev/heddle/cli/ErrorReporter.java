@@ -13,7 +13,6 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -22,15 +21,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports errors as one line, an exit code and, with {@code --json}, an object. */
-final class ErrorReporter implements IParameterExceptionHandler, IExecutionExceptionHandler {
-    private final Output output;
-    private final List<String> arguments;
-
-    ErrorReporter(Output output, List<String> arguments) {
-        this.output = output;
-        this.arguments = arguments;
-    }
-
+record ErrorReporter(Output output) implements IParameterExceptionHandler, IExecutionExceptionHandler {
     @Override
     public int handleParseException(ParameterException e, String[] args) {
         return handleExecutionException(e, e.getCommandLine(), null);
@@ -80,7 +71,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
     /** Prints or saves the stack trace of an internal error. Returns one line about the error. */
     String internal(Throwable e) {
         return "internal error: " + oneLine(e.toString()) + "; this is a bug in Heddle; please report it with "
-                + stack(e) + " and the command line: " + Launch.commandLine(output.again(arguments));
+                + stack(e) + " and the command line: " + Launch.commandLine(output.argumentsWithSeed());
     }
 
     private int refused(String message, CommandLine command, Throwable e) {
@@ -89,7 +80,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
                 ? ""
                 : " (see " + command.getCommandSpec().qualifiedName() + " --help)";
         output.remark(line + help);
-        if (debugging()) {
+        if (output.debug()) {
             e.printStackTrace(output.err());
         }
         output.failed(ExitCode.USAGE, line);
@@ -99,7 +90,7 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
     private String stack(Throwable e) {
         StringWriter text = new StringWriter();
         e.printStackTrace(new PrintWriter(text, true));
-        if (debugging()) {
+        if (output.debug()) {
             output.err().print(text);
             return "the stack trace above";
         }
@@ -111,10 +102,6 @@ final class ErrorReporter implements IParameterExceptionHandler, IExecutionExcep
             // The JDK cannot create temporary files if the application has removed its security providers.
             return "the stack trace that --debug prints";
         }
-    }
-
-    private boolean debugging() {
-        return arguments.contains("--debug");
     }
 
     private static String firstLower(String message) {

@@ -4,7 +4,6 @@ import dev.heddle.cli.option.BudgetOptions;
 import dev.heddle.cli.option.DistributionOptions;
 import dev.heddle.cli.option.DistributionOptions.Part;
 import dev.heddle.cli.option.DurationOption;
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.CampaignFile;
@@ -69,9 +68,6 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
     private String out = "runs";
 
-    @Mixin
-    private OutputOptions display;
-
     @Spec
     private CommandSpec spec;
 
@@ -102,7 +98,7 @@ final class FuzzCommand extends Subcommand {
         try (ResolvedTarget resolved = environment().open(header, configuration)) {
             CampaignOptions options = options(resolved);
             long minimizeNanos = DurationOption.nanos("--minimize-time", minimizeTime);
-            TerminalListener listener = new TerminalListener(output(), display, this::tell);
+            TerminalListener listener = new TerminalListener(output(), this::tell);
             RunFiles files = RunFiles.below(out, header, listener::note);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
@@ -151,7 +147,7 @@ final class FuzzCommand extends Subcommand {
 
     /** Prints a find at once, with the command that replays it: minimizing takes a while. */
     private void tell(SavedFind find) {
-        if (!display.quiet() && find.error() == null) {
+        if (!output().quiet() && find.error() == null) {
             FuzzReport.lines(find).forEach(output()::line);
             if (find.replayable() && minimizes()) {
                 output().line("  replay it with " + verifier().command(find.schedule()));
@@ -173,15 +169,13 @@ final class FuzzCommand extends Subcommand {
             output().remark("the result of part " + part.number() + " of " + part.of() + " is in " + saved
                     + "; when all parts have ended, run 'merge' with their folders");
         }
-        (display.quiet() ? report.essentials() : report.lines()).forEach(output()::line);
-        if (campaign != null && !display.quiet()) {
-            output().line("all finds are in " + FuzzReport.text(campaign));
+        (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
+        if (campaign != null) {
+            output().detail("all finds are in " + FuzzReport.text(campaign));
         }
         report.errors().forEach(output()::remark);
         result.primary().filter(find -> find.schedule() != null && find.error() == null).ifPresent(find -> {
-            if (!display.quiet()) {
-                output().line("replay it with");
-            }
+            output().detail("replay it with");
             output().line(verifier().command(find.shortest()));
         });
         output().result(json);

@@ -1,7 +1,6 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
@@ -33,9 +32,6 @@ final class ListCommand extends Subcommand {
 
     @Mixin
     private ClassPathOption classPath;
-
-    @Mixin
-    private OutputOptions display;
 
     /** The faults that a target tolerates on each network. */
     private record Tolerated(List<String> fifo, List<String> udp) {}

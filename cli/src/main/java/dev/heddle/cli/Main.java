@@ -21,7 +21,8 @@ public final class Main {
         // Loggers read their level once, when the first one is created.
         Logging.configure(Arrays.asList(arguments).contains("--debug"));
         Environment environment = new Environment(
-                System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()));
+                System.in, System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
+                new Interrupts());
         // Actors may print, but standard output belongs to the result, which may be one JSON object.
         PrintStream actors = unclosable(System.err);
         System.setOut(actors);
@@ -61,9 +62,9 @@ public final class Main {
     /** Runs one command line. Returns its exit code. */
     static int run(Environment environment, String... arguments) {
         List<String> all = Arrays.asList(arguments);
-        Output output = new Output(environment.out(), environment.err(), all.contains("--json"));
+        Output output = new Output(environment.out(), environment.err(), all);
         environment.interrupts().lastWords(output::interrupted);
-        ErrorReporter failures = new ErrorReporter(output, all);
+        ErrorReporter failures = new ErrorReporter(output);
         environment.interrupts().onExit(failures::exited);
         try {
             for (String argument : all) {
@@ -72,7 +73,7 @@ public final class Main {
                             + "'; set the environment variable LC_ALL to C.UTF-8");
                 }
             }
-            return CommandTree.of(environment, output, failures).execute(arguments);
+            return CommandTree.of(environment, output).execute(arguments);
         } catch (UsageException e) {
             return failures.handleExecutionException(e, null, null);
         } catch (Throwable e) {

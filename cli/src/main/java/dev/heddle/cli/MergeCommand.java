@@ -1,6 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,9 +24,6 @@ final class MergeCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the result's files (default: runs).")
     private String out = "runs";
 
-    @Mixin
-    private OutputOptions display;
-
     @Override
     public Integer call() {
         List<Path> files = folders.stream().flatMap(folder -> files(folder).stream()).toList();
@@ -39,9 +34,8 @@ final class MergeCommand extends Subcommand {
         List<String> arguments = new ArrayList<>(List.of("fuzz"));
         arguments.addAll(PartFile.read(files.get(0)).arguments());
         arguments.addAll(List.of("--out", out));
-        arguments.addAll(display.arguments());
         files.forEach(file -> arguments.addAll(List.of("--merged", file.toString())));
-        return CommandTree.of(environment(), output(), failures()).execute(arguments.toArray(String[]::new));
+        return CommandTree.of(environment(), output()).execute(arguments.toArray(String[]::new));
     }
 
     private static List<Path> files(Path folder) {

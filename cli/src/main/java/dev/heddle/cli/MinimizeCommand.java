@@ -4,7 +4,6 @@ import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.MinimizeReport;
 import dev.heddle.harness.schedule.Header;
@@ -24,7 +23,6 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,9 +49,6 @@ final class MinimizeCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
     private String out = "runs";
 
-    @Mixin
-    private OutputOptions display;
-
     @Override
     public Integer call() {
         MinimizerOptions options = new MinimizerOptions(
@@ -61,7 +56,7 @@ final class MinimizeCommand extends Subcommand {
         Schedule schedule = checks.read(file).schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
-            TerminalListener listener = new TerminalListener(output(), display, find -> {});
+            TerminalListener listener = new TerminalListener(output(), find -> {});
             RunFiles files = RunFiles.below(out, schedule.header(), listener::note);
             RunContext context = new RunContext(listener, environment().control(), verifier());
             Minimization.Terms terms =
@@ -86,15 +81,12 @@ final class MinimizeCommand extends Subcommand {
 
     private int report(MinimizedFind result, Path page) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
-        List<String> lines = new MinimizeReport(result).lines();
-        (display.quiet() ? lines.subList(0, 1) : lines).forEach(output()::line);
-        if (page != null && !display.quiet()) {
-            output().line("see it in " + page);
+        output().paragraph(new MinimizeReport(result).lines());
+        if (page != null) {
+            output().detail("see it in " + page);
         }
         if (result.replayable()) {
-            if (!display.quiet()) {
-                output().line("replay it with");
-            }
+            output().detail("replay it with");
             output().line(verifier().command(result.schedule()));
         }
         output().result(json(result, exit).put("report", page));

@@ -6,6 +6,8 @@ import dev.heddle.runner.process.ExitCode;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Writes results and messages: with {@code --json} exactly one object to standard output and
@@ -14,19 +16,42 @@ import java.util.List;
 final class Output {
     private final PrintStream out;
     private final PrintStream err;
-    private final boolean json;
-    private boolean said;
+    private final List<String> arguments;
+    private boolean resultPrinted;
     private Long seed;
     private boolean seedGiven = true;
 
-    Output(PrintStream out, PrintStream err, boolean json) {
+    /** Reads the options for output from the raw arguments, because they also apply if parsing fails. */
+    Output(PrintStream out, PrintStream err, List<String> arguments) {
         this.out = out;
         this.err = err;
-        this.json = json;
+        this.arguments = arguments;
+    }
+
+    /** Adds the options for output to a command. */
+    static CommandLine withOptions(Object command) {
+        CommandLine line = new CommandLine(command);
+        line.getCommandSpec()
+                .addOption(flag("--json", "Print one JSON object, and nothing else, to standard output."))
+                .addOption(flag("--quiet", "Print only the seed, the outcome and the command that replays it."))
+                .addOption(flag("--debug", "Log everything, with stack traces of errors."));
+        return line;
+    }
+
+    private static OptionSpec flag(String name, String description) {
+        return OptionSpec.builder(name).description(description).build();
     }
 
     boolean json() {
-        return json;
+        return arguments.contains("--json");
+    }
+
+    boolean quiet() {
+        return arguments.contains("--quiet");
+    }
+
+    boolean debug() {
+        return arguments.contains("--debug");
     }
 
     PrintStream err() {
@@ -35,15 +60,28 @@ final class Output {
 
     /** Prints a line of the result, unless the result is JSON. */
     void line(String line) {
-        if (!json) {
+        if (!json()) {
             out.println(line);
         }
+    }
+
+    /** Prints a line of the result that {@code --quiet} leaves out. */
+    void detail(String line) {
+        if (!quiet()) {
+            line(line);
+        }
+    }
+
+    /** Prints a headline, followed by details. */
+    void paragraph(List<String> lines) {
+        line(lines.get(0));
+        lines.stream().skip(1).forEach(this::detail);
     }
 
     /** Prints the first line of a search. With {@code --json} it goes to standard error if it names a fresh seed. */
     void heading(String line) {
         line(line);
-        if (json && !seedGiven) {
+        if (json() && !seedGiven) {
             note(line);
         }
     }
@@ -54,7 +92,7 @@ final class Output {
     }
 
     /** Returns arguments that repeat the run, with its seed. */
-    synchronized List<String> again(List<String> arguments) {
+    synchronized List<String> argumentsWithSeed() {
         List<String> again = new ArrayList<>(arguments);
         if (!seedGiven) {
             again.add("--seed=" + seed);
@@ -74,8 +112,8 @@ final class Output {
 
     /** Prints the result if {@code --json} was given. Ignores all calls but the first. */
     synchronized void result(Json object) {
-        if (json && !said) {
-            said = true;
+        if (json() && !resultPrinted) {
+            resultPrinted = true;
             out.println(object);
             out.flush();
         }

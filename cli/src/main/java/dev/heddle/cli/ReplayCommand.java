@@ -2,7 +2,6 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
@@ -56,9 +55,6 @@ final class ReplayCommand extends Subcommand {
     @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
     private String trace;
 
-    @Mixin
-    private OutputOptions display;
-
     @Override
     public Integer call() {
         UsageException.requirePositive("--times", times);
@@ -75,7 +71,7 @@ final class ReplayCommand extends Subcommand {
             if (verdict.result() == null) {
                 output().remark(verdict.message());
             } else {
-                (display.quiet() ? verdict.lines().subList(0, 1) : verdict.lines()).forEach(output()::line);
+                output().paragraph(verdict.lines());
             }
         }
         ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
@@ -93,7 +89,7 @@ final class ReplayCommand extends Subcommand {
             return ReplayVerdict.rejected(file, e.behavior());
         } catch (Throwable e) {
             // An error in one schedule, such as exhausted memory, does not stop the others.
-            return ReplayVerdict.failed(file, ExitCode.INTERNAL, failures().internal(e));
+            return ReplayVerdict.failed(file, ExitCode.INTERNAL, new ErrorReporter(output()).internal(e));
         }
     }
 

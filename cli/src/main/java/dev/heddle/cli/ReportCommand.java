@@ -2,7 +2,6 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
@@ -33,9 +32,6 @@ final class ReportCommand extends Subcommand {
     @Mixin
     private CheckOptions checks;
 
-    @Mixin
-    private OutputOptions display;
-
     @Override
     public Integer call() {
         if (page != null) {
@@ -55,9 +51,7 @@ final class ReportCommand extends Subcommand {
         String command = Launch.replayCommand(file, arguments);
         ReportPage report = new ReportPage(List.of(recorded.execution()), command, null);
         TextFile.write(environment(), OUT, written, report.html());
-        if (!display.quiet()) {
-            output().line(recorded.verdict().lines().get(0));
-        }
+        output().detail(recorded.verdict().lines().get(0));
         output().line("report: " + written);
         return finished(recorded, written);
     }

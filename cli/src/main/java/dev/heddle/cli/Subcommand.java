@@ -15,8 +15,4 @@ abstract class Subcommand implements Callable<Integer> {
     final Output output() {
         return root.output;
     }
-
-    final ErrorReporter failures() {
-        return root.failures;
-    }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.OutputOptions;
 import dev.heddle.cli.text.Terminal;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.runner.RunListener;
@@ -23,9 +22,9 @@ final class TerminalListener implements RunListener {
     private long drawnNanos = WallClock.nanos();
     private int drawnLines;
 
-    TerminalListener(Output output, OutputOptions display, Consumer<SavedFind> finds) {
+    TerminalListener(Output output, Consumer<SavedFind> finds) {
         this.output = output;
-        showsProgress = Terminal.present() && !display.quiet();
+        showsProgress = Terminal.present() && !output.quiet();
         this.finds = finds;
     }
 

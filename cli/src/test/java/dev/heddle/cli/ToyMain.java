@@ -2,6 +2,7 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.FreshJvm;
+import dev.heddle.runner.process.Interrupts;
 import java.util.Map;
 
 /** A main class with only the toy target, for tests that start a separate process. */
@@ -9,7 +10,8 @@ final class ToyMain {
     private ToyMain() {}
 
     public static void main(String[] arguments) {
-        Main.start(arguments, new Environment(System.out, System.err, catalog(), freshJvm()));
+        Main.start(arguments,
+                new Environment(System.in, System.out, System.err, catalog(), freshJvm(), new Interrupts()));
     }
 
     static Catalog catalog() {
