@@ -1,11 +1,8 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.console.Console;
-import dev.heddle.cli.console.PlainConsole;
 import dev.heddle.cli.console.TerminalConsole;
 import dev.heddle.cli.option.InvariantOption;
 import dev.heddle.cli.option.TargetOptions;
-import dev.heddle.cli.text.Terminal;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.Session;
 import dev.heddle.debugger.UnrepeatableException;
@@ -27,8 +24,9 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Scanner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,7 +89,10 @@ final class DebugCommand extends Subcommand {
             heartbeat.of(coordinator);
             Session session = new Session(coordinator, opened.target(), header, events);
             session.goTo(at);
-            return talk(session, events.size());
+            readCommands(session, events.size());
+            boolean rejected = session.timeline().outcome() instanceof Outcome.Rejected
+                    && session.position() == session.timeline().size();
+            return rejected ? ExitCode.REJECTED : ExitCode.OK;
         } catch (DebuggerException e) {
             throw new UsageException(e.getMessage(), e);
         } catch (UnrepeatableException e) {
@@ -100,32 +101,30 @@ final class DebugCommand extends Subcommand {
         }
     }
 
-    private int talk(Session session, int events) {
-        AtomicReference<Console> console = new AtomicReference<>();
-        Screen screen = (style, line) -> console.get().show(style, line);
-        Interpreter interpreter = new Interpreter(session, screen);
-        try (Console opened = console(interpreter, session::interrupt)) {
-            console.set(opened);
+    private void readCommands(Session session, int events) {
+        try (TerminalConsole terminal = terminal(session)) {
+            Screen screen = terminal != null ? terminal : (style, line) -> output().line(line);
+            Interpreter interpreter = new Interpreter(session, screen);
             if (!output().quiet()) {
                 greet(session, events, screen);
                 interpreter.where();
             }
-            converse(interpreter, opened);
-        }
-        boolean rejected = session.timeline().outcome() instanceof Outcome.Rejected
-                && session.position() == session.timeline().size();
-        return rejected ? ExitCode.REJECTED : ExitCode.OK;
-    }
-
-    private Console console(Interpreter interpreter, Runnable interrupt) {
-        if (Terminal.present()) {
-            try {
-                return new TerminalConsole(interpreter::completions, interrupt);
-            } catch (IOException | IllegalStateException e) {
-                output().remark("the terminal cannot be used (" + e.getMessage() + "); line editing is off");
+            if (terminal != null) {
+                terminal.run(interpreter);
+            } else {
+                runScript(interpreter);
             }
         }
-        return new PlainConsole(environment().in(), environment().out());
+    }
+
+    /** Opens the terminal. Returns null if there is no usable one. */
+    private TerminalConsole terminal(Session session) {
+        try {
+            return Environment.hasTerminal() ? new TerminalConsole(session::interrupt) : null;
+        } catch (IOException | IllegalStateException e) {
+            output().remark("the terminal cannot be used (" + e.getMessage() + "); line editing is off");
+            return null;
+        }
     }
 
     private void greet(Session session, int events, Screen screen) {
@@ -145,23 +144,16 @@ final class DebugCommand extends Subcommand {
         }
     }
 
-    private static void converse(Interpreter interpreter, Console console) {
-        int number = 0;
+    /** Runs the commands from standard input. A mistake ends the session. */
+    private void runScript(Interpreter interpreter) {
+        Scanner script = new Scanner(environment().in(), StandardCharsets.UTF_8);
         boolean goesOn = true;
-        while (goesOn) {
-            String line = console.read("heddle " + interpreter.place() + "> ");
-            number++;
-            if (line == null) {
-                return;
-            }
+        for (int number = 1; goesOn && script.hasNextLine(); number++) {
+            String line = script.nextLine();
             try {
                 goesOn = interpreter.execute(line);
-            } catch (DebuggerException mistake) {
-                if (!console.interactive()) {
-                    throw new UsageException("line " + number + " ('" + line.strip() + "'): " + mistake.getMessage(),
-                            mistake);
-                }
-                console.show(Style.ALERT, mistake.getMessage());
+            } catch (DebuggerException e) {
+                throw new UsageException("line " + number + " ('" + line.strip() + "'): " + e.getMessage(), e);
             }
         }
     }

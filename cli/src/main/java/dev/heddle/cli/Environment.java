@@ -12,6 +12,7 @@ import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.Launch;
+import java.io.Console;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -73,5 +74,15 @@ record Environment(
                 });
             }
         };
+    }
+
+    /** Returns true if the output of this process goes to a terminal. */
+    static boolean hasTerminal() {
+        try {
+            // Since JDK 22 there may be a console without a terminal. Older JDKs lack this method.
+            return System.console() != null && (boolean) Console.class.getMethod("isTerminal").invoke(System.console());
+        } catch (ReflectiveOperationException e) {
+            return e instanceof NoSuchMethodException;
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.text.Terminal;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.SavedFind;
@@ -24,7 +23,7 @@ final class TerminalListener implements RunListener {
 
     TerminalListener(Output output, Consumer<SavedFind> finds) {
         this.output = output;
-        showsProgress = Terminal.present() && !output.quiet();
+        showsProgress = Environment.hasTerminal() && !output.quiet();
         this.finds = finds;
     }
 

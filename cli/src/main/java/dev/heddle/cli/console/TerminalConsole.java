@@ -1,10 +1,11 @@
 package dev.heddle.cli.console;
 
-import dev.heddle.cli.text.Shortened;
+import dev.heddle.cli.report.Shortened;
+import dev.heddle.debugger.DebuggerException;
+import dev.heddle.debugger.command.Interpreter;
+import dev.heddle.debugger.command.Screen;
 import dev.heddle.debugger.command.Style;
 import java.io.IOException;
-import java.util.List;
-import java.util.function.Function;
 import org.jline.reader.Candidate;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -20,55 +21,54 @@ import org.jline.utils.AttributedStyle;
  * An interactive terminal with line editing, history and completion. Ctrl-C clears the line or interrupts the running
  * command; Ctrl-D ends the session.
  */
-public final class TerminalConsole implements Console {
+public final class TerminalConsole implements Screen, AutoCloseable {
     /** The JLine provider that uses stty; the others need native libraries. */
     private static final String PROVIDER = "exec";
 
     private final Terminal terminal;
-    private final LineReader reader;
-    private final boolean coloured;
+    private final boolean coloured = System.getenv("NO_COLOR") == null;
 
     /**
      * Opens the terminal.
      *
-     * @param completions returns the completions of the last word of a line
      * @param interrupt called on another thread if Ctrl-C is pressed while a command runs
      */
-    public TerminalConsole(Function<String, List<String>> completions, Runnable interrupt) throws IOException {
+    public TerminalConsole(Runnable interrupt) throws IOException {
         terminal = TerminalBuilder.builder().name("heddle").system(true).provider(PROVIDER).dumb(false).build();
         terminal.handle(Terminal.Signal.INT, signal -> interrupt.run());
-        coloured = System.getenv("NO_COLOR") == null;
+    }
+
+    /** Reads and runs commands until the session ends. */
+    public void run(Interpreter interpreter) {
+        LineReader reader = reader(interpreter);
+        boolean goesOn = true;
+        while (goesOn) {
+            String prompt = styled(AttributedStyle.BOLD, "heddle " + interpreter.place() + "> ");
+            try {
+                goesOn = interpreter.execute(reader.readLine(prompt));
+            } catch (DebuggerException mistake) {
+                show(Style.ALERT, mistake.getMessage());
+            } catch (UserInterruptException cleared) {
+                // The current line is discarded.
+            } catch (EndOfFileException end) {
+                return;
+            }
+        }
+    }
+
+    private LineReader reader(Interpreter interpreter) {
         DefaultParser words = new DefaultParser();
         words.setEscapeChars(null);
         words.setQuoteChars(null);
-        reader = LineReaderBuilder.builder()
+        return LineReaderBuilder.builder()
                 .terminal(terminal)
                 .parser(words)
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.AUTO_FRESH_LINE, true)
                 .completer((line, parsed, candidates) ->
-                        completions.apply(parsed.line().substring(0, parsed.cursor()))
+                        interpreter.completions(parsed.line().substring(0, parsed.cursor()))
                                 .forEach(word -> candidates.add(new Candidate(word))))
                 .build();
-    }
-
-    @Override
-    public String read(String prompt) {
-        while (true) {
-            try {
-                return reader.readLine(styled(AttributedStyle.BOLD, prompt));
-            } catch (UserInterruptException cleared) {
-                // The current line is discarded.
-                continue;
-            } catch (EndOfFileException end) {
-                return null;
-            }
-        }
-    }
-
-    @Override
-    public boolean interactive() {
-        return true;
     }
 
     @Override
@@ -98,7 +98,6 @@ public final class TerminalConsole implements Console {
             terminal.close();
         } catch (IOException e) {
             // The terminal is closed, so there is nothing to restore.
-            return;
         }
     }
 }

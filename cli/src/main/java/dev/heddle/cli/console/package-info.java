@@ -1,2 +1,2 @@
-/** The debugger's input and output, for people and for scripts. */
+/** The debugger's terminal. */
 package dev.heddle.cli.console;

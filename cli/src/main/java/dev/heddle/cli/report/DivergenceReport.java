@@ -1,6 +1,5 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.cli.text.Shortened;
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.report.json.Json;

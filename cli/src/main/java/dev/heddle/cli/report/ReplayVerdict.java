@@ -1,6 +1,5 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.cli.text.Shortened;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.UncontrolledBehavior;

@@ -1,9 +1,8 @@
-package dev.heddle.cli.text;
+package dev.heddle.cli.option;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.heddle.cli.option.DurationOption;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.util.List;

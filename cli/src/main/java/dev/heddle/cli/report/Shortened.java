@@ -1,4 +1,4 @@
-package dev.heddle.cli.text;
+package dev.heddle.cli.report;
 
 import dev.heddle.harness.schedule.Quantity;
 
