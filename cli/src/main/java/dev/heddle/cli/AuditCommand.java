@@ -15,7 +15,6 @@ import dev.heddle.runner.audit.Audit;
 import dev.heddle.runner.audit.AuditPlan;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,13 +59,9 @@ final class AuditCommand extends Subcommand {
         if (record != null && Audit.hasOrderOfParent()) {
             return Audit.SAME_ORDER;
         }
-        Schedule schedule = ScheduleFile.orTarget(
-                environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
-        if (schedule != null && search.seedGiven()) {
-            throw TargetOptions.notForSchedule("--seed");
-        }
+        Schedule schedule = configuration.schedule(subject, environment().catalog().names());
         Header asked = search.checks()
-                .in(schedule == null ? configuration.header(subject, search.seed()) : configuration.header(schedule));
+                .in(schedule == null ? configuration.header(subject, search.seed()) : schedule.header());
         if (schedule == null) {
             output().seed(asked.seed(), search.seedGiven());
         }

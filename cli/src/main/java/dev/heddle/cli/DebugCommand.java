@@ -22,7 +22,6 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,7 +41,7 @@ final class DebugCommand extends Subcommand {
     private TargetOptions configuration;
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed of a new execution (default: 1).")
-    private Long seed;
+    private long seed = 1;
 
     @Option(names = "--at", paramLabel = "N", description = "Start after step N of the schedule (default: 0).")
     private int at;
@@ -56,14 +55,8 @@ final class DebugCommand extends Subcommand {
             throw new UsageException(
                     "debug is interactive and has no --json; use 'replay --json' for the result of a schedule");
         }
-        Schedule schedule = ScheduleFile.orTarget(
-                environment().catalog().names(), subject, !configuration.classPath().paths().isEmpty());
-        if (schedule != null && seed != null) {
-            throw TargetOptions.notForSchedule("--seed");
-        }
-        Header given = schedule == null
-                ? configuration.header(subject, seed == null ? 1 : seed)
-                : configuration.header(schedule);
+        Schedule schedule = configuration.schedule(subject, environment().catalog().names());
+        Header given = schedule == null ? configuration.header(subject, seed) : schedule.header();
         Header asked = invariants.names().isEmpty()
                 ? given
                 : given.withChecks(new Checks(invariants.names(), given.checks().every()));

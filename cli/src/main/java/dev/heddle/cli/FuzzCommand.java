@@ -1,9 +1,9 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.BudgetOptions;
 import dev.heddle.cli.option.DistributionOptions;
 import dev.heddle.cli.option.DistributionOptions.Part;
 import dev.heddle.cli.option.DurationOption;
+import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.CampaignFile;
@@ -21,6 +21,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.SavedFind;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
@@ -45,8 +46,23 @@ final class FuzzCommand extends Subcommand {
     @Mixin
     private SearchOptions search;
 
+    @Option(
+            names = "--executions",
+            paramLabel = "N",
+            description = "The maximum number of executions (default: no limit).")
+    private Long executions;
+
+    @Option(
+            names = "--time",
+            paramLabel = "DUR",
+            description = "The time limit: 30s, 5m (default: 60s, or no limit if --executions is given).")
+    private String time;
+
     @Mixin
-    private BudgetOptions budget;
+    private JobsOption jobs;
+
+    @Option(names = "--keep-going", description = "Continue after a violation, and keep one find of each kind.")
+    private boolean keepGoing;
 
     @Mixin
     private DistributionOptions distribution;
@@ -131,10 +147,10 @@ final class FuzzCommand extends Subcommand {
                 search.runOptions(header, resolved.target()),
                 search.strategy(header.timing()),
                 search.settings(resolved.target(), header),
-                budget.executions(),
-                budget.timeNanos(),
-                budget.jobs(),
-                budget.keepGoing());
+                executions == null ? Long.MAX_VALUE : UsageException.requirePositive("--executions", executions),
+                DurationOption.nanos("--time", time == null && executions == null ? "60s" : time),
+                jobs.count(),
+                keepGoing);
     }
 
     /** Returns a hint for each enabled bug that occurs only with certain options. */
@@ -157,7 +173,6 @@ final class FuzzCommand extends Subcommand {
 
     private int report(FuzzReport report, RunFiles files) {
         FuzzResult result = report.result();
-        boolean keepGoing = result.options().keepGoing();
         Path campaign = keepGoing ? files.save(FuzzRun.CAMPAIGN_PAGE, new CampaignFile(report).html()) : null;
         Json json = report.json().put("campaign", campaign);
         if (keepGoing || coverage || !result.finds().isEmpty()) {

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,9 @@ public final class TargetOptions {
 
     @Spec
     private CommandSpec spec;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     @Mixin
     private ClassPathOption classPath;
@@ -89,20 +93,24 @@ public final class TargetOptions {
                 target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), Checks.DEFAULT, "");
     }
 
-    /** Returns the header of a schedule. Rejects the options that would have configured its target. */
-    public Header header(Schedule schedule) {
-        for (OptionSpec option : spec.options()) {
-            if (!option.originalStringValues().isEmpty() && !option.longestName().startsWith("--classpath")) {
-                throw notForSchedule(option.longestName());
+    /**
+     * Reads an argument that is a schedule or a target. For a schedule, rejects the options that configure new
+     * executions.
+     *
+     * @param bundled the names of the bundled targets
+     * @return the schedule, or null for a target
+     */
+    public Schedule schedule(String argument, List<String> bundled) {
+        Schedule schedule = ScheduleFile.orTarget(bundled, argument, !classPath.paths().isEmpty());
+        for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
+            String name = option.longestName();
+            boolean configures = spec.findOption(name) != null && !name.startsWith("--classpath");
+            if (schedule != null && (configures || name.equals("--seed"))) {
+                throw new UsageException(
+                        name + " has no effect on a schedule; remove the option, or edit the schedule's header");
             }
         }
-        return schedule.header();
-    }
-
-    /** Returns the error for an option that only configures new executions. */
-    public static UsageException notForSchedule(String option) {
-        return new UsageException(
-                option + " has no effect on a schedule; remove the option, or edit the schedule's header");
+        return schedule;
     }
 
     public boolean nodesGiven() {
