@@ -1,7 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.DistributionOptions;
-import dev.heddle.cli.option.DistributionOptions.Part;
+import dev.heddle.cli.distribution.DistributionOptions;
 import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.option.SearchOptions;
@@ -9,14 +8,11 @@ import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.CampaignFile;
 import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.LocalQueue;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.FuzzRun;
-import dev.heddle.runner.Joining.SharedCampaign;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunFiles;
@@ -29,10 +25,8 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code heddle fuzz}: searches for violations in random executions. */
 @Command(name = "fuzz", description = "Search for violations in random executions; save, verify and minimize them.")
@@ -84,28 +78,13 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
     private String out = "runs";
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        distribution.check(search.seedGiven());
-        if (!distribution.hosts().isEmpty()) {
-            try (SharedCampaign shared = JoinJar.load()
-                    .join(distribution.hosts(), distribution.address(), settings(), output()::remark)) {
-                return run(shared);
-            }
-        } else if (!distribution.merged().isEmpty()) {
-            return run(MergedParts.read(distribution.merged(), settings(), output()::remark));
-        }
-        Part part = distribution.part();
-        return run(part == null
-                ? Distribution.NONE
-                : options -> new LocalQueue(options, part.number() - 1, part.of()));
+        return distribution.run(classPath(), output()::remark, this::run);
     }
 
-    private CampaignSettings settings() {
-        return CommandSettings.of(spec, configuration.classPath().pathsFor(target, environment().catalog().names()));
+    private List<Path> classPath() {
+        return configuration.classPath().pathsFor(target, environment().catalog().names());
     }
 
     private int run(Distribution processes) {
@@ -132,7 +111,7 @@ final class FuzzCommand extends Subcommand {
 
     /** Returns true if finds are minimized now. With {@code --share}, {@code merge} minimizes them. */
     private boolean minimizes() {
-        return !noMinimize && distribution.part() == null;
+        return !noMinimize && !distribution.isPart();
     }
 
     private Verifier verifier() {
@@ -178,11 +157,8 @@ final class FuzzCommand extends Subcommand {
         if (keepGoing || coverage || !result.finds().isEmpty()) {
             files.save("summary.json", json + "\n");
         }
-        Part part = distribution.part();
-        if (part != null && !report.interrupted()) {
-            Path saved = save(part, result, files);
-            output().remark("the result of part " + part.number() + " of " + part.of() + " is in " + saved
-                    + "; when all parts have ended, run 'merge' with their folders");
+        if (distribution.isPart() && !report.interrupted()) {
+            output().remark(distribution.savePart(result, classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
         if (campaign != null) {
@@ -195,11 +171,5 @@ final class FuzzCommand extends Subcommand {
         });
         output().result(json);
         return report.exit();
-    }
-
-    private Path save(Part part, FuzzResult result, RunFiles files) {
-        PartFile file = new PartFile(part, CommandSettings.arguments(spec), settings(),
-                result.finds().stream().map(find -> find.find().execution()).toList(), result.campaign().tally());
-        return files.save(file.name(), file.text());
     }
 }

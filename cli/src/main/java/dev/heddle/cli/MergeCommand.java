@@ -1,5 +1,6 @@
 package dev.heddle.cli;
 
+import dev.heddle.cli.distribution.PartFile;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;

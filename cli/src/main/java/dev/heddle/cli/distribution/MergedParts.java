@@ -1,4 +1,4 @@
-package dev.heddle.cli;
+package dev.heddle.cli.distribution;
 
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;

@@ -1,6 +1,6 @@
-package dev.heddle.cli;
+package dev.heddle.cli.distribution;
 
-import dev.heddle.cli.option.DistributionOptions.Part;
+import dev.heddle.cli.distribution.DistributionOptions.Part;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.fuzz.TallyFormat;
@@ -21,9 +21,9 @@ import java.util.TreeMap;
  * @param settings the settings that all parts have in common, by name
  * @param finds the numbers of the executions that found something
  */
-record PartFile(Part part, List<String> arguments, CampaignSettings settings, List<Long> finds, Tally tally) {
+public record PartFile(Part part, List<String> arguments, CampaignSettings settings, List<Long> finds, Tally tally) {
     /** Returns true if the file is named like a part file. */
-    static boolean isName(Path file) {
+    public static boolean isName(Path file) {
         return file.getFileName().toString().matches("part-[0-9]+-of-[0-9]+\\.txt");
     }
 
@@ -42,7 +42,7 @@ record PartFile(Part part, List<String> arguments, CampaignSettings settings, Li
     }
 
     /** @throws UsageException if the file cannot be read or is malformed */
-    static PartFile read(Path file) {
+    public static PartFile read(Path file) {
         Part part = null;
         List<String> arguments = new ArrayList<>();
         SortedMap<String, String> settings = new TreeMap<>();

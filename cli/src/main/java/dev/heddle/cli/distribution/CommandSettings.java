@@ -1,4 +1,4 @@
-package dev.heddle.cli;
+package dev.heddle.cli.distribution;
 
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.CampaignSettings;
