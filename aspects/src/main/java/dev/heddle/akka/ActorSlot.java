@@ -104,7 +104,7 @@ final class ActorSlot extends NodeSlot implements NodeContext {
 
     @Override
     public List<String> nodes() {
-        return system.nodeNames();
+        return system.definition.nodes();
     }
 
     @Override
@@ -134,6 +134,6 @@ final class ActorSlot extends NodeSlot implements NodeContext {
 
     @Override
     public long executionSeed() {
-        return system.executionSeed();
+        return system.world.seed();
     }
 }

@@ -9,7 +9,6 @@ import akka.actor.DeadLetter;
 import akka.actor.Props;
 import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
-import dev.heddle.akka.jdk.Unwind;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.persistence.PersistentActors;
 import dev.heddle.api.Commands;
@@ -18,42 +17,30 @@ import dev.heddle.api.NodeContext;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.PrintedText;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.World;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The actors under test, in an actor system that runs only on the engine's thread. */
 final class AkkaSystem extends ScenarioSystem {
     private static final String NAME = "heddle";
 
-    private final Definition definition;
-    private final Config config;
-    private final ClassLoader loader;
-    private final World world;
     private final Map<String, ActorPath> clients = new HashMap<>();
     private SharedRegistry registry;
     private SystemController controller;
     private ActorSystemImpl system;
 
-    AkkaSystem(Definition definition, Commands commands, Config config, ClassLoader loader, World world) {
-        super(commands);
-        this.loader = loader;
-        this.definition = definition;
-        this.config = config;
-        this.world = world;
+    AkkaSystem(Definition definition, Config config, ClassLoader loader, World world) {
+        super(definition, config, loader, world);
         open();
     }
 
     private void open() {
-        registry = new SharedRegistry(definition, commands, world.port());
+        registry = new SharedRegistry(definition, world.port());
         controller = new SystemController(world.port(), registry, new Database(), loader);
         PrintedText.capture();
         world.port().log().source(controller::owner);
@@ -69,20 +56,8 @@ final class AkkaSystem extends ScenarioSystem {
     }
 
     private ActorSystemImpl newSystem() {
-        return (ActorSystemImpl) started(world, controller, "the start of the actor system",
+        return (ActorSystemImpl) runStartUp(controller, "the start of the actor system",
                 () -> PersistentActors.prepare(ActorSystem.create(NAME, config, loader)));
-    }
-
-    /** Runs start-up code, and reports an uncontrolled call in it as an error of the scenario. */
-    static <T> T started(World world, SystemController controller, String what, Supplier<T> code) {
-        try {
-            return controller.call(() -> Hooks.call(what, code));
-        } catch (Unwind refused) {
-            UncontrolledBehavior uncontrolled = world.uncontrolled();
-            throw HookError.wrong(what, "did something that Heddle cannot control: " + (uncontrolled == null
-                    ? refused.getMessage()
-                    : uncontrolled.what() + "; " + uncontrolled.remedy()));
-        }
     }
 
     private void addSlot(Node node) {
@@ -199,14 +174,6 @@ final class AkkaSystem extends ScenarioSystem {
 
     SystemController controller() {
         return controller;
-    }
-
-    long executionSeed() {
-        return world.seed();
-    }
-
-    List<String> nodeNames() {
-        return definition.nodes();
     }
 
     /** Returns the node with this name, or null. */

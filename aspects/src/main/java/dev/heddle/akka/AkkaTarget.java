@@ -131,7 +131,7 @@ public final class AkkaTarget implements Target {
     @Override
     public TargetSystem open(World world) {
         return definition.application() == null
-                ? new AkkaSystem(definition, commands, config, loader, world)
-                : new ClusterSystem(definition, commands, config, loader, world);
+                ? new AkkaSystem(definition, config, loader, world)
+                : new ClusterSystem(definition, config, loader, world);
     }
 }

@@ -25,6 +25,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.NodeProcess;
+import dev.heddle.harness.world.Port;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,6 +49,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     private static final long MAX_START_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClusterSystem cluster;
+    private final Port port;
     /** The application's configuration, from which {@link #config} is derived. */
     private Config given;
     private Config config;
@@ -74,20 +76,23 @@ final class ClusterNode extends NodeSlot implements Wire {
     ClusterNode(ClusterSystem cluster, Node node) {
         super(node);
         this.cluster = cluster;
+        port = cluster.world.port();
     }
 
     /** Runs the application's start-up code, which creates an actor system. */
     void start() {
-        long drawn = cluster.port().random().nextLong();
+        long drawn = port.random().nextLong();
         begin(drawn);
         system = null;
         entry = null;
         removal = null;
         http = new HttpServers();
-        controller = new SystemController(cluster.port(), cluster.registry(this), cluster.database(), cluster.loader());
-        node().handle((NodeProcess) () -> cluster.shutDown(this));
+        NodeRegistry registry = new ClusterRegistry(cluster.definition, port, this);
+        controller = new SystemController(port, registry, cluster.database, cluster.loader);
+        node().handle((NodeProcess) () -> cluster.orchestrator.shutDown(this));
         controller.scheduler().delayTimers(Math.floorMod(drawn, MAX_START_UP_NANOS));
-        Object started = cluster.startApplication(this);
+        Object started = cluster.runStartUp(controller, "the start of " + name(),
+                () -> cluster.definition.application().apply(node().index() + 1));
         controller.scheduler().delayTimers(0);
         if (system == null) {
             throw HookError.wrong(
@@ -107,7 +112,7 @@ final class ClusterNode extends NodeSlot implements Wire {
         // Compare by value, because Akka creates an equal object at each start.
         if (!applicationConfig.equals(given)) {
             given = applicationConfig;
-            config = cluster.config().withFallback(applicationConfig).resolve();
+            config = cluster.config.withFallback(applicationConfig).resolve();
             cluster.assignAddresses(config.getConfig("akka").getStringList("cluster.seed-nodes"), name);
             config = ConfigFactory.parseString("akka { remote.artery.canonical { hostname = \""
                     + address.host().get() + "\", port = " + address.port().get() + " } }").withFallback(config);
@@ -137,12 +142,12 @@ final class ClusterNode extends NodeSlot implements Wire {
             configResults = new ConfigResults(config);
         }
         controller.system(own);
-        own.registerOnTermination(() -> cluster.restart(node()));
-        clients = new ClientRefs(controller, own.provider(), cluster::client);
+        own.registerOnTermination(() -> cluster.orchestrator.restart(node()));
+        clients = new ClientRefs(controller, own.provider(), cluster.world::client);
         ((RemoteActorRefProvider) own.provider()).local().registerExtraNames(new Map1<>("clients", clients));
         DroppedMessages.report(controller, own);
         if (config.getConfig("akka").getStringList("cluster.seed-nodes").isEmpty()) {
-            cluster.discover(this);
+            cluster.orchestrator.discover(this);
         }
     }
 
@@ -253,8 +258,8 @@ final class ClusterNode extends NodeSlot implements Wire {
             controller.runStep(() -> http.handle((String) envelope.message(), envelope.sender()));
         } else if (request && !hasEntry) {
             // The application does not listen yet, so the client tries again.
-            cluster.port().arm(new EnvironmentTimer(
-                    node(), "connection", cluster.port().nowNanos() + RECONNECT_NANOS, () -> accept(envelope)));
+            port.arm(new EnvironmentTimer(
+                    node(), "connection", port.nowNanos() + RECONNECT_NANOS, () -> accept(envelope)));
         } else if (entry != null) {
             controller.runStep(() -> entry.tell(envelope.message(), envelope.sender()));
         }
@@ -277,7 +282,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     public void send(
             SimulatedTransport to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives) {
         ClusterNode receiver = cluster.at(to.defaultAddress());
-        cluster.port().send(new RemoteMessage(endpoint(), receiver.endpoint(), message, controller.texts(), lossless,
+        port.send(new RemoteMessage(endpoint(), receiver.endpoint(), message, controller.texts(), lossless,
                 () -> receiver.receive(arrives)));
     }
 
@@ -297,6 +302,6 @@ final class ClusterNode extends NodeSlot implements Wire {
 
     @Override
     public void failed(Throwable cause) {
-        cluster.port().failed(new Failure(node().index(), name(), cause));
+        port.failed(new Failure(node().index(), name(), cause));
     }
 }

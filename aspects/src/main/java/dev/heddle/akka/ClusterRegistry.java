@@ -4,7 +4,6 @@ import akka.actor.ActorCell;
 import akka.actor.ActorRefWithCell;
 import akka.actor.InternalActorRef;
 import dev.heddle.akka.cluster.ClusterInvariants;
-import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
@@ -20,8 +19,8 @@ final class ClusterRegistry extends NodeRegistry {
 
     private final ClusterNode node;
 
-    ClusterRegistry(Definition definition, Commands commands, Port port, ClusterNode node) {
-        super(definition, commands, port);
+    ClusterRegistry(Definition definition, Port port, ClusterNode node) {
+        super(definition, port);
         this.node = node;
     }
 

@@ -5,14 +5,12 @@ import akka.actor.Address;
 import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
 import dev.heddle.akka.persistence.Database;
-import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.PrintedText;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -20,76 +18,23 @@ import java.util.List;
 
 /** A cluster under test, with one actor system per node. All nodes run on the engine's thread. */
 final class ClusterSystem extends ScenarioSystem {
-    private final Definition definition;
-    private final Config config;
-    private final ClassLoader loader;
-    private final World world;
-    private final Database database = new Database();
+    final Database database = new Database();
+    final Orchestrator orchestrator;
     private final List<ClusterNode> nodes = new ArrayList<>();
-    private final Orchestrator orchestrator;
     private final Texts texts;
 
-    ClusterSystem(Definition definition, Commands commands, Config config, ClassLoader loader, World world) {
-        super(commands);
+    ClusterSystem(Definition definition, Config config, ClassLoader loader, World world) {
+        super(definition, config, loader, world);
         if (!world.simulated() || world.udp()) {
             throw HookError.wrong("the scenario", "is a cluster, which needs simulated time and the"
                     + " fifo network; remove --timing and --network");
         }
-        this.definition = definition;
-        this.config = config;
-        this.loader = loader;
-        this.world = world;
         orchestrator = new Orchestrator(world, nodes);
-        texts = new Texts(new ClusterRegistry(definition, commands, world.port(), null));
+        texts = new Texts(new ClusterRegistry(definition, world.port(), null));
         PrintedText.capture();
         world.port().log().source(() -> Advice.current() == null ? null : Advice.current().owner());
         world.nodes().forEach(node -> nodes.add(new ClusterNode(this, node)));
         StaticCounters.reset();
-    }
-
-    Port port() {
-        return world.port();
-    }
-
-    Endpoint client(String name) {
-        return world.client(name);
-    }
-
-    Database database() {
-        return database;
-    }
-
-    /** Returns the settings that override the application's. */
-    Config config() {
-        return config;
-    }
-
-    ClassLoader loader() {
-        return loader;
-    }
-
-    /** Runs the application's start-up code in a node. */
-    Object startApplication(ClusterNode node) {
-        return AkkaSystem.started(world, node.controller(), "the start of " + node.name(),
-                () -> definition.application().apply(node.node().index() + 1));
-    }
-
-    NodeRegistry registry(ClusterNode node) {
-        return new ClusterRegistry(definition, commands, port(), node);
-    }
-
-    /** Lets a node find the others and join their cluster. */
-    void discover(ClusterNode node) {
-        orchestrator.discover(node);
-    }
-
-    void shutDown(ClusterNode node) {
-        orchestrator.shutDown(node);
-    }
-
-    /** Starts a node again after a while, because its process has ended. */
-    void restart(Node node) {
-        orchestrator.restart(node);
     }
 
     /** Gives all nodes their addresses, since a node can be mentioned before it starts. */

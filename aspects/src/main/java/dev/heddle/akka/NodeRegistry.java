@@ -25,9 +25,9 @@ abstract class NodeRegistry {
     private final Port port;
     private SystemController controller;
 
-    NodeRegistry(Definition definition, Commands commands, Port port) {
+    NodeRegistry(Definition definition, Port port) {
         this.definition = definition;
-        this.commands = commands;
+        commands = definition.commands();
         this.port = port;
     }
 

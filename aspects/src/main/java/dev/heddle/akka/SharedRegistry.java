@@ -3,7 +3,6 @@ package dev.heddle.akka;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.InternalActorRef;
-import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
@@ -25,8 +24,8 @@ final class SharedRegistry extends NodeRegistry {
     private final Map<String, ActorRef> adopted = new LinkedHashMap<>();
     private final Map<String, NodeSlot> adopters = new HashMap<>();
 
-    SharedRegistry(Definition definition, Commands commands, Port port) {
-        super(definition, commands, port);
+    SharedRegistry(Definition definition, Port port) {
+        super(definition, port);
         slots = new ActorSlot[definition.nodes().size()];
     }
 
