@@ -1,7 +1,11 @@
 package dev.heddle.akka;
 
 import akka.actor.Actor;
+import akka.actor.ActorPath;
 import akka.actor.ActorRef;
+import akka.actor.ActorSystemImpl;
+import akka.actor.DeadLetter;
+import akka.actor.Props;
 import akka.dispatch.Envelope;
 import akka.dispatch.sysmsg.SystemMessage;
 import dev.heddle.api.NodeContext;
@@ -17,65 +21,80 @@ import java.util.function.Function;
 /** A node that is a top-level actor of the actor system. */
 final class ActorSlot extends NodeSlot implements NodeContext {
     private final AkkaSystem system;
+    private final SystemController controller;
+    private final ActorSystemImpl actors;
     private final NodeRef ref;
     /** The name of {@link #view} in error messages. */
     private final String viewHook;
-    private Function<Object, NodeView> view;
-    private NodeActor actor;
-    private final List<SystemMessage> early = new ArrayList<>();
+    private final Function<Object, NodeView> view;
+    private final NodeActor factory;
+    private final List<SystemMessage> earlyWatches = new ArrayList<>();
     private CellState top;
 
-    ActorSlot(AkkaSystem system, Node node, NodeRef ref) {
+    ActorSlot(AkkaSystem system, Node node, ActorSystemImpl actors) {
         super(node);
         this.system = system;
-        this.ref = ref;
-        viewHook = "the state of " + node.name();
+        this.actors = actors;
+        controller = system.controller();
+        // The uid is constant over runs and incarnations, because references are equal if path and uid are.
+        ActorPath path = actors.guardian().path().child(name()).withUid(node.index() + 1);
+        ref = new NodeRef(controller, actors.provider(), path, this);
+        viewHook = "the state of " + name();
+        view = system.definition.view(this);
+        factory = new NodeActor(system.definition.actor(name()), this);
+    }
+
+    /** Creates the node's actor, and sends it the waiting watches and its first messages. */
+    void start() {
+        begin(controller.port().random().nextLong());
+        controller.runStep(this::createActor);
+        controller.runStep(this::sendEarlyWatches);
+        for (Function<NodeContext, Object> first : system.definition.firstMessages(name())) {
+            Object message = Hooks.required("receivesFirst of " + name(), () -> first.apply(this));
+            accept(Envelope.apply(message, ActorRef.noSender(), actors));
+        }
+    }
+
+    private void createActor() {
+        Props props = factory.props();
+        controller.naming().nextUid(ref.path().uid());
+        try {
+            actors.actorOf(props, name());
+        } finally {
+            controller.naming().nextUid(0);
+        }
+    }
+
+    private void sendEarlyWatches() {
+        if (top != null) {
+            earlyWatches.forEach(top.cell::sendSystemMessage);
+        }
+        earlyWatches.clear();
     }
 
     /** Defers a watch until the node's first start. */
     void watchLater(SystemMessage watch) {
-        early.add(watch);
-    }
-
-    /** Sends the watches that were waiting for the node to start. */
-    void booted() {
-        if (top != null) {
-            early.forEach(top.cell::sendSystemMessage);
-        }
-        early.clear();
+        earlyWatches.add(watch);
     }
 
     /** Clears the state of the last execution. */
     void reset() {
         top = null;
-        early.clear();
-    }
-
-    /** Removes the current actor. */
-    void end() {
-        top = null;
+        earlyWatches.clear();
     }
 
     NodeRef ref() {
         return ref;
     }
 
-    NodeActor actor() {
-        return actor;
-    }
-
-    void actor(NodeActor own) {
-        actor = own;
-    }
-
-    /** Sets the function that reads the node's state from its actor. */
-    void view(Function<Object, NodeView> ownView) {
-        view = ownView;
+    /** Returns the node's top-level actor, or null if it is not running. */
+    Actor actor() {
+        return top == null ? null : top.cell.actor();
     }
 
     /** Returns the node's state, or null if its actor is not running. */
     NodeView view() {
-        Actor actor = top == null ? null : top.cell.actor();
+        Actor actor = actor();
         return actor == null ? null : Hooks.call(viewHook, () -> view.apply(TypedActors.instance(actor)));
     }
 
@@ -99,7 +118,8 @@ final class ActorSlot extends NodeSlot implements NodeContext {
 
     /** Drops a message that has no receiver. */
     void drop(Envelope envelope) {
-        system.controller().runStep(() -> system.deadLetter(envelope, ref));
+        controller.runStep(() -> actors.deadLetters().tell(
+                new DeadLetter(envelope.message(), envelope.sender(), ref), envelope.sender()));
     }
 
     @Override
@@ -119,7 +139,7 @@ final class ActorSlot extends NodeSlot implements NodeContext {
 
     @Override
     public <T> T use(StandIn<T> service) {
-        return system.controller().services().proxy(service);
+        return controller.services().proxy(service);
     }
 
     @Override

@@ -2,18 +2,14 @@ package dev.heddle.akka;
 
 import akka.actor.Actor;
 import akka.actor.ActorPath;
-import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
-import akka.actor.DeadLetter;
-import akka.actor.Props;
 import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.persistence.PersistentActors;
 import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
-import dev.heddle.api.NodeContext;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.world.Endpoint;
@@ -23,7 +19,6 @@ import dev.heddle.harness.world.PrintedText;
 import dev.heddle.harness.world.World;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Function;
 
 /** The actors under test, in an actor system that runs only on the engine's thread. */
 final class AkkaSystem extends ScenarioSystem {
@@ -51,7 +46,7 @@ final class AkkaSystem extends ScenarioSystem {
         controller.system(system);
         controller.runStep(() -> DroppedMessages.report(controller, system));
         for (Node node : world.nodes()) {
-            addSlot(node);
+            registry.add(new ActorSlot(this, node, system));
         }
     }
 
@@ -60,37 +55,9 @@ final class AkkaSystem extends ScenarioSystem {
                 () -> PersistentActors.prepare(ActorSystem.create(NAME, config, loader)));
     }
 
-    private void addSlot(Node node) {
-        ActorPath path = system.guardian().path().child(node.name());
-        // The uid is constant over runs and incarnations, because references are equal if path and uid are.
-        NodeRef ref = new NodeRef(controller, system.provider(), path.withUid(node.index() + 1));
-        ActorSlot slot = new ActorSlot(this, node, ref);
-        ref.slot(slot);
-        slot.view(definition.view(slot));
-        slot.actor(new NodeActor(definition.actor(node.name()), slot));
-        registry.add(slot);
-    }
-
     @Override
     public void start(Node node) {
-        ActorSlot slot = registry.slot(node);
-        slot.begin(world.port().random().nextLong());
-        controller.runStep(() -> create(slot));
-        controller.runStep(slot::booted);
-        for (Function<NodeContext, Object> first : definition.firstMessages(slot.name())) {
-            Object message = Hooks.required("receivesFirst of " + slot.name(), () -> first.apply(slot));
-            slot.accept(Envelope.apply(message, ActorRef.noSender(), system));
-        }
-    }
-
-    private void create(ActorSlot slot) {
-        Props props = slot.actor().props();
-        controller.naming().nextUid(slot.ref().path().uid());
-        try {
-            system.actorOf(props, slot.name());
-        } finally {
-            controller.naming().nextUid(0);
-        }
+        registry.slot(node).start();
     }
 
     @Override
@@ -98,7 +65,7 @@ final class AkkaSystem extends ScenarioSystem {
         ActorSlot slot = registry.slot(node);
         controller.stopStep(() -> registry.stopActors(slot));
         controller.database().crashed(node);
-        slot.end();
+        slot.top(null);
     }
 
     @Override
@@ -125,8 +92,7 @@ final class AkkaSystem extends ScenarioSystem {
 
     @Override
     public long revision(Node node) {
-        CellState top = registry.slot(node).top();
-        Actor actor = top == null ? null : top.cell.actor();
+        Actor actor = registry.slot(node).actor();
         return actor == null ? -1 : PersistentActors.revision(actor, TypedActors.behavior(actor));
     }
 
@@ -179,11 +145,5 @@ final class AkkaSystem extends ScenarioSystem {
     /** Returns the node with this name, or null. */
     ActorSlot slot(String name) {
         return registry.slot(name);
-    }
-
-    /** Sends a message to dead letters. */
-    void deadLetter(Envelope envelope, ActorRef recipient) {
-        system.deadLetters().tell(
-                new DeadLetter(envelope.message(), envelope.sender(), recipient), envelope.sender());
     }
 }

@@ -16,19 +16,16 @@ final class NodeRef extends AddressRef {
     private static final long serialVersionUID = 1;
 
     private final transient SystemController controller;
-    private transient ActorSlot slot;
+    private final transient ActorSlot slot;
 
-    NodeRef(SystemController controller, ActorRefProvider provider, ActorPath path) {
+    NodeRef(SystemController controller, ActorRefProvider provider, ActorPath path, ActorSlot slot) {
         super(provider, path);
         this.controller = controller;
+        this.slot = slot;
     }
 
     ActorSlot slot() {
         return slot;
-    }
-
-    void slot(ActorSlot own) {
-        slot = own;
     }
 
     @Override
@@ -55,11 +52,6 @@ final class NodeRef extends AddressRef {
         if (top != null) {
             top.cell.self().stop();
         }
-    }
-
-    @Override
-    public boolean isTerminated() {
-        return false;
     }
 
     @Override

@@ -7,10 +7,8 @@ import dev.heddle.api.Definition;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Maps the actors of one system to nodes, each of which is a top-level actor. */
@@ -21,8 +19,9 @@ final class SharedRegistry extends NodeRegistry {
     private final ActorSlot[] slots;
     private final Map<String, ActorSlot> byName = new HashMap<>();
     /** The top-level actors that nodes created, by name. */
-    private final Map<String, ActorRef> adopted = new LinkedHashMap<>();
-    private final Map<String, NodeSlot> adopters = new HashMap<>();
+    private final Map<String, Adopted> adopted = new LinkedHashMap<>();
+
+    private record Adopted(NodeSlot creator, InternalActorRef actor) {}
 
     SharedRegistry(Definition definition, Port port) {
         super(definition, port);
@@ -53,26 +52,16 @@ final class SharedRegistry extends NodeRegistry {
     void adopt(NodeSlot creator, ActorRef created) {
         String name = created.path().name();
         if (creator != null && !byName.containsKey(name)) {
-            adopted.put(name, created);
-            adopters.put(name, creator);
+            adopted.put(name, new Adopted(creator, (InternalActorRef) created));
         }
-    }
-
-    /** Returns the top-level actors that a node created. */
-    private List<ActorRef> adoptedBy(NodeSlot creator) {
-        List<ActorRef> found = new ArrayList<>();
-        adopted.forEach((name, ref) -> {
-            if (adopters.get(name) == creator) {
-                found.add(ref);
-            }
-        });
-        return found;
     }
 
     /** Stops all actors of a node. */
     void stopActors(ActorSlot slot) {
-        for (ActorRef created : adoptedBy(slot)) {
-            ((InternalActorRef) created).stop();
+        for (Adopted created : adopted.values()) {
+            if (created.creator() == slot) {
+                created.actor().stop();
+            }
         }
         slot.ref().stop();
     }
@@ -89,7 +78,6 @@ final class SharedRegistry extends NodeRegistry {
     /** Forgets the top-level actors that nodes created. */
     void reset() {
         adopted.clear();
-        adopters.clear();
     }
 
     @Override
@@ -111,13 +99,13 @@ final class SharedRegistry extends NodeRegistry {
     }
 
     /** Returns the name in schedules of the actor at a path such as {@code /user/n1/worker}. */
-    String name(String path) {
+    private String name(String path) {
         String below = path.substring(USER.length());
         String top = topLevelName(path);
         if (byName.containsKey(top)) {
             return below;
         }
-        NodeSlot adopter = adopters.get(top);
+        NodeSlot adopter = owner(top);
         return (adopter == null ? "" : adopter.name() + "/") + "~" + below;
     }
 
@@ -131,8 +119,8 @@ final class SharedRegistry extends NodeRegistry {
     }
 
     private NodeSlot owner(String topLevelName) {
-        NodeSlot node = byName.get(topLevelName);
-        return node != null ? node : adopters.get(topLevelName);
+        Adopted created = adopted.get(topLevelName);
+        return created == null ? byName.get(topLevelName) : created.creator();
     }
 
     private static String topLevelName(String path) {
