@@ -1,5 +1,7 @@
 package dev.heddle.akka;
 
+import akka.actor.ActorCell;
+import akka.dispatch.MessageDispatcher;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.Commands;
@@ -73,7 +75,7 @@ public final class AkkaTarget implements Target {
      * @param loader the scenario's class loader, for Akka's configuration and the classes that it names
      */
     AkkaTarget(Scenario scenario, ClassLoader loader) {
-        Weaving.check();
+        requireWoven();
         definition = Definition.of(scenario);
         commands = definition.commands();
         this.loader = loader;
@@ -133,5 +135,16 @@ public final class AkkaTarget implements Target {
         return definition.application() == null
                 ? new AkkaSystem(definition, config, loader, world)
                 : new ClusterSystem(definition, config, loader, world);
+    }
+
+    /** Checks that Akka is woven: without the aspects, an actor system runs, but the engine does not control it. */
+    private static void requireWoven() {
+        if (!ControlledCell.class.isAssignableFrom(ActorCell.class)
+                || !ControlledDispatcher.class.isAssignableFrom(MessageDispatcher.class)) {
+            throw new IllegalStateException("Heddle's aspects are not woven into the Akka at "
+                    + ActorCell.class.getProtectionDomain().getCodeSource().getLocation()
+                    + ": start with ./heddle, the JUnit extension or the Maven plugin, which weave it,"
+                    + " or load the scenario through dev.heddle.loading");
+        }
     }
 }

@@ -1,13 +1,19 @@
 package dev.heddle.akka;
 
 import akka.actor.ActorCell;
+import akka.actor.ActorInitializationException;
+import akka.actor.ActorKilledException;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Set;
 
 /** Reports the failures of actors to the engine. */
 final class FailureReports {
+    private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
+
     private final SystemController controller;
 
     FailureReports(SystemController controller) {
@@ -16,12 +22,12 @@ final class FailureReports {
 
     /** Reports an exception that left an actor's code. */
     void threw(CellState actor, Throwable thrown) {
-        if (AkkaFailures.isMeant(thrown)) {
+        if (isIntentional(thrown)) {
             return;
         }
         if (actor.slot != null) {
             failed(actor.endpoint(), thrown);
-        } else if (!controller.stopping() && !AkkaFailures.isRestart(thrown)) {
+        } else if (!controller.stopping() && !isRestart(thrown)) {
             systemActorFailed(actor.cell, thrown);
         }
     }
@@ -34,11 +40,11 @@ final class FailureReports {
     private void systemActorFailed(ActorCell actor, Throwable thrown) {
         String name = controller.registry().nameOf("", actor.self().path().toStringWithoutAddress());
         Endpoint user = controller.system() == null ? null : controller.port().running();
-        if (user == null || AkkaFailures.isStart(thrown)) {
-            throw HookError.threw("the system actor " + name, AkkaFailures.root(thrown),
+        if (user == null || thrown instanceof ActorInitializationException) {
+            throw HookError.threw("the system actor " + name, root(thrown),
                     "correct its class or its configuration: actors that need it would wait forever");
         }
-        controller.port().failed(new Failure(user.node().index(), name, AkkaFailures.root(thrown)));
+        controller.port().failed(new Failure(user.node().index(), name, root(thrown)));
     }
 
     /** Reports an unhandled exception, unless the node is down. */
@@ -48,7 +54,7 @@ final class FailureReports {
             if (noCluster != null) {
                 controller.port().uncontrolled(noCluster);
             }
-            controller.port().failed(new Failure(actor.node().index(), actor.name(), AkkaFailures.root(thrown)));
+            controller.port().failed(new Failure(actor.node().index(), actor.name(), root(thrown)));
         }
     }
 
@@ -62,5 +68,38 @@ final class FailureReports {
                 (owner == null ? "the actor system" : owner.name())
                         + " ran out of memory (" + thrown.getMessage() + ")",
                 "use less memory in the handler, or give the JVM more, as with HEDDLE_JAVA_OPTIONS=-Xmx4g", thrown));
+    }
+
+    /** Returns the original exception, without the exceptions that Akka wraps around it. */
+    private static Throwable root(Throwable thrown) {
+        Throwable root = thrown;
+        while (root.getCause() != null && isWrapper(root)) {
+            root = root.getCause();
+        }
+        return root;
+    }
+
+    private static boolean isWrapper(Throwable thrown) {
+        return thrown instanceof ActorInitializationException
+                || thrown instanceof InvocationTargetException
+                || TYPED_WRAPPERS.contains(thrown.getClass().getSimpleName());
+    }
+
+    /** Returns true if Akka stops an actor on purpose: by {@code Kill} or by an unhandled {@code Terminated}. */
+    private static boolean isIntentional(Throwable thrown) {
+        Throwable root = root(thrown);
+        // Compare by name, because Akka Typed has a separate DeathPactException.
+        return root instanceof ActorKilledException || root.getClass().getSimpleName().equals("DeathPactException");
+    }
+
+    /** Returns true if a singleton manager or shard threw the exception to restart itself after a timeout. */
+    private static boolean isRestart(Throwable thrown) {
+        return thrown.getClass().getSimpleName().equals("ClusterSingletonManagerIsStuck")
+                || String.valueOf(thrown.getMessage()).startsWith("Async write timed out after ");
+    }
+
+    /** Creates a report of uncontrolled behavior by the running code. */
+    static UncontrolledBehavior uncontrolled(String what, String remedy) {
+        return new UncontrolledBehavior(what, remedy, new IllegalStateException(what));
     }
 }

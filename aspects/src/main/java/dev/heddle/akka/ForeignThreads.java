@@ -20,7 +20,7 @@ final class ForeignThreads {
     /** Records an action of the calling thread, with the stacks of this thread and of the engine's thread. */
     void caught(String what) {
         Thread culprit = Thread.currentThread();
-        UncontrolledBehavior uncontrolled = AkkaFailures.uncontrolled(
+        UncontrolledBehavior uncontrolled = FailureReports.uncontrolled(
                 "thread " + culprit.getName() + ", which Heddle does not control, " + what,
                 "run it on getContext().getDispatcher() instead of a thread pool of your own");
         Throwable engine = new IllegalStateException("stack of the engine's thread " + own.getName() + " at that time");

@@ -105,7 +105,7 @@ final class JdkCalls implements JdkController {
         Endpoint owner = controller.owner() == null ? controller.port().running() : controller.owner();
         String who = owner == null ? "the actor system" : owner.name();
         if (!controller.stopping()) {
-            controller.port().uncontrolled(AkkaFailures.uncontrolled(who + " " + what, remedy));
+            controller.port().uncontrolled(FailureReports.uncontrolled(who + " " + what, remedy));
             controller.infrastructure().touched();
         }
         return new Unwind(who + " " + what);

@@ -15,8 +15,13 @@ final class ClientCommands {
     private Commands commands;
 
     /** Adds a kind of command that clients send to the nodes in {@code to}. */
-    void add(NodeSpecs nodes, List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, ?> message) {
-        nodes.checkReceivers(to);
+    void add(List<String> nodes, List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, ?> message) {
+        for (NodeSpec<?, ?> node : to) {
+            if (!nodes.contains(node.name)) {
+                throw new IllegalArgumentException("clients send commands to '" + node.name
+                        + "', which is not a node of the scenario; add it to Scenario.of(…)");
+            }
+        }
         to.stream().collect(Collectors.groupingBy(node -> node.receiver, LinkedHashMap::new, Collectors.toList()))
                 .forEach((receiver, group) -> sources.add(
                         new CommandSource(group.stream().map(node -> node.name).toList(), receiver, message)));

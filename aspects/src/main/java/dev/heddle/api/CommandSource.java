@@ -10,4 +10,4 @@ import java.util.function.BiFunction;
  * @param receiver the path of the receiving actor, relative to the node's actor; empty for the node's actor
  * @param message creates a message
  */
-public record CommandSource(List<String> nodes, String receiver, BiFunction<Draws, Client, ?> message) {}
+record CommandSource(List<String> nodes, String receiver, BiFunction<Draws, Client, ?> message) {}

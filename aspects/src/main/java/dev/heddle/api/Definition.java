@@ -9,6 +9,7 @@ import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,8 @@ public final class Definition {
     /** The approximate time in which a cluster with default settings removes a crashed node. */
     private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
 
-    final NodeSpecs nodes;
+    /** The nodes by name, in the order in which they start. */
+    final Map<String, NodeSpec<?, ?>> nodes = new LinkedHashMap<>();
     final ClientCommands commands = new ClientCommands();
     final List<Invariant> invariants = new ArrayList<>();
     final List<Invariant> optionalInvariants = new ArrayList<>();
@@ -41,10 +43,21 @@ public final class Definition {
     Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
     Function<Object, String> messageText;
     String config = "";
+    private final List<String> names;
     private String systemName;
 
-    Definition(NodeSpecs nodes) {
-        this.nodes = nodes;
+    Definition(List<? extends NodeSpec<?, ?>> specs) {
+        if (specs.isEmpty()) {
+            throw new IllegalArgumentException("a scenario needs at least one node: Scenario.of(node(…), …)");
+        }
+        for (NodeSpec<?, ?> node : specs) {
+            if (node == null) {
+                throw new IllegalArgumentException("a node of the scenario is null; create it before Scenario.of(…)");
+            } else if (nodes.put(node.name, node) != null) {
+                throw new IllegalArgumentException("two nodes are named '" + node.name + "'; give each its own name");
+            }
+        }
+        names = List.copyOf(nodes.keySet());
     }
 
     /** Returns the settings of a scenario. */
@@ -53,7 +66,7 @@ public final class Definition {
     }
 
     public List<String> nodes() {
-        return nodes.names();
+        return names;
     }
 
     public ActorFactory<?> actor(String node) {

@@ -56,6 +56,6 @@ final class FinalStateMonitor implements FairEndMonitor {
     }
 
     private States states(Cluster cluster) {
-        return new States(cluster, scenario.nodes.names(), history);
+        return new States(cluster, scenario.nodes(), history);
     }
 }

@@ -47,7 +47,7 @@ public final class Scenario {
     final Definition definition;
 
     private Scenario(List<? extends NodeSpec<?, ?>> nodes) {
-        definition = new Definition(new NodeSpecs(nodes));
+        definition = new Definition(nodes);
     }
 
     /**
@@ -146,14 +146,14 @@ public final class Scenario {
     /** Lets clients send commands to any node. */
     @SafeVarargs
     public final Scenario clientsSend(Function<Draws, Object>... messages) {
-        return clientsSend(definition.nodes.all(), messages);
+        return clientsSend(List.copyOf(definition.nodes.values()), messages);
     }
 
     /** Lets clients send commands to any of these nodes. */
     @SafeVarargs
     public final Scenario clientsSend(List<? extends NodeSpec<?, ?>> to, Function<Draws, Object>... messages) {
         for (Function<Draws, Object> message : messages) {
-            definition.commands.add(definition.nodes, to, (rng, client) -> message.apply(rng));
+            definition.commands.add(definition.nodes(), to, (rng, client) -> message.apply(rng));
         }
         return this;
     }
@@ -170,14 +170,14 @@ public final class Scenario {
     /** Lets clients send commands with a reply address to any node. */
     @SafeVarargs
     public final Scenario clientsAsk(BiFunction<Draws, Client, Object>... messages) {
-        return clientsAsk(definition.nodes.all(), messages);
+        return clientsAsk(List.copyOf(definition.nodes.values()), messages);
     }
 
     /** Lets clients send commands with a reply address to any of these nodes. */
     @SafeVarargs
     public final Scenario clientsAsk(List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, Object>... messages) {
         for (BiFunction<Draws, Client, Object> message : messages) {
-            definition.commands.add(definition.nodes, to, message);
+            definition.commands.add(definition.nodes(), to, message);
         }
         return this;
     }

@@ -1,6 +1,5 @@
 package dev.heddle.akka;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +15,6 @@ class WeavingTest {
 
         IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> new AkkaTarget(scenario));
 
-        assertFalse(Weaving.active());
         assertTrue(refusal.getMessage().contains("start with ./heddle"), refusal.getMessage());
     }
 }
