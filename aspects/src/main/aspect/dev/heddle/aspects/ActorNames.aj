@@ -11,7 +11,7 @@ import dev.heddle.akka.Advice;
 /** Advice on the uids and names that Akka generates. */
 public aspect ActorNames {
     int around() : execution(int akka.actor.ActorCell*.newUid()) {
-        return Advice.named() ? Advice.uid() : proceed();
+        return Advice.current() == null ? proceed() : Advice.uid();
     }
 
     /** Advises the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */

@@ -1,6 +1,7 @@
 package dev.heddle.aspects;
 
 import dev.heddle.akka.jdk.Blocking;
+import dev.heddle.akka.jdk.Current;
 import dev.heddle.akka.jdk.GlobalContext;
 import dev.heddle.akka.jdk.ProcessControl;
 import dev.heddle.akka.jdk.Stages;
@@ -48,19 +49,19 @@ public aspect Threads {
 
     @SuppressAjWarnings("adviceDidNotMatch")
     Object around(Object body) : call(static * CompletableFuture.*Async(*)) && args(body) && pooled() {
-        return Stages.controlled() ? Stages.async(thisJoinPointStaticPart, null, body) : proceed(body);
+        return Current.isControlled() ? Stages.async(thisJoinPointStaticPart, null, body) : proceed(body);
     }
 
     @SuppressAjWarnings("adviceDidNotMatch")
     Object around(CompletionStage stage, Object body) :
             call(!static * CompletionStage+.*Async(*)) && target(stage) && args(body) && pooled() {
-        return Stages.controlled() ? Stages.async(thisJoinPointStaticPart, stage, body) : proceed(stage, body);
+        return Current.isControlled() ? Stages.async(thisJoinPointStaticPart, stage, body) : proceed(stage, body);
     }
 
     @SuppressAjWarnings("adviceDidNotMatch")
     Object around(CompletionStage stage, Object other, Object body) :
             call(!static * CompletionStage+.*Async(*, *)) && target(stage) && args(other, body) && pooled() {
-        return Stages.controlled()
+        return Current.isControlled()
                 ? Stages.async(thisJoinPointStaticPart, stage, other, body)
                 : proceed(stage, other, body);
     }

@@ -119,11 +119,6 @@ public final class Advice {
         }
     }
 
-    /** Returns true if {@link #uid} provides the uid of a new actor. */
-    public static boolean named() {
-        return current() != null;
-    }
-
     /** Returns the uid of a new actor. */
     public static int uid() {
         return current().naming().uid();
@@ -177,10 +172,9 @@ public final class Advice {
 
     // ---- the system ----
 
-    /** Returns the scheduler for an actor system that is being created, or null if the system is not under test. */
+    /** Returns the scheduler for an actor system that is being created under test. */
     public static Scheduler scheduler() {
-        SystemController controller = current();
-        return controller == null ? null : controller.scheduler();
+        return current().scheduler();
     }
 
     /** Called before an actor system is created, which nodes must not do. */

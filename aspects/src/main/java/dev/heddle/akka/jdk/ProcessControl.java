@@ -10,7 +10,7 @@ public final class ProcessControl {
 
     /** Refuses to interrupt, stop or suspend a thread, unless scenario code does so to another thread. */
     public static void refuse(JoinPoint.StaticPart call, Thread thread) {
-        if (thread == Thread.currentThread() || Current.controller() != null) {
+        if (thread == Thread.currentThread() || Current.isControlled()) {
             refuse(call);
         }
     }

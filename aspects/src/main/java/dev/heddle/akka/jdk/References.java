@@ -24,7 +24,7 @@ public final class References {
     private References() {}
 
     public static long nanoTime() {
-        return Clocks.virtual() ? Clocks.nanoTime() : WallClock.nanos();
+        return Current.isControlled() ? Clocks.nanoTime() : WallClock.nanos();
     }
 
     public static long currentTimeMillis() {
@@ -56,15 +56,15 @@ public final class References {
     }
 
     public static Clock systemUtc() {
-        return Clocks.virtual() ? Clocks.clock(null) : Clock.systemUTC();
+        return Current.isControlled() ? Clocks.clock(null) : Clock.systemUTC();
     }
 
     public static Clock systemDefaultZone() {
-        return Clocks.virtual() ? Clocks.clock(null) : Clock.systemDefaultZone();
+        return Current.isControlled() ? Clocks.clock(null) : Clock.systemDefaultZone();
     }
 
     public static Date date() {
-        return Clocks.virtual() ? Clocks.date() : new Date();
+        return Current.isControlled() ? Clocks.date() : new Date();
     }
 
     public static double mathRandom() {
@@ -72,7 +72,7 @@ public final class References {
     }
 
     public static UUID uuid() {
-        return Generators.controlled() ? Generators.uuid() : UUID.randomUUID();
+        return Current.isControlled() ? Generators.uuid() : UUID.randomUUID();
     }
 
     public static Random random() {
@@ -84,7 +84,7 @@ public final class References {
     }
 
     public static SplittableRandom splittableRandom() {
-        return Generators.controlled() ? Generators.splittableRandom() : new SplittableRandom();
+        return Current.isControlled() ? Generators.splittableRandom() : new SplittableRandom();
     }
 
     public static void exit(int status) {
@@ -100,7 +100,7 @@ public final class References {
     }
 
     public static void interrupt(Thread thread) {
-        if (thread == Thread.currentThread() || Current.controller() != null) {
+        if (thread == Thread.currentThread() || Current.isControlled()) {
             ProcessControl.refuse("Thread.interrupt()");
         }
         thread.interrupt();
