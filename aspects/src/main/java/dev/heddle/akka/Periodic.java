@@ -22,19 +22,14 @@ final class Periodic implements Cancellable {
         this.fixedRate = fixedRate;
     }
 
-    /** Arms the first timer. */
-    Periodic start(Endpoint owner, long deadlineNanos) {
-        arm(owner, deadlineNanos);
-        return this;
-    }
-
     /** Arms the successor of a timer that has fired. */
     void arm(AkkaTimer fired) {
         long from = fixedRate ? fired.deadlineNanos() : controller.port().nowNanos();
         arm(fired.owner(), from + periodNanos);
     }
 
-    private void arm(Endpoint owner, long deadlineNanos) {
+    /** Arms the timer for one firing. */
+    void arm(Endpoint owner, long deadlineNanos) {
         next = new AkkaTimer(controller, owner, deadlineNanos, job, this);
         controller.port().arm(next);
     }

@@ -17,8 +17,8 @@ import scala.runtime.BoxedUnit;
  * The scheduler of an actor system under test. It has no thread: a node's timers become events of the engine. Akka's
  * own timers fire only in a cluster, where they belong to the node.
  *
- * <p>All methods of the interface are overridden, including those with a default, so that timers that send a message
- * are recognized.
+ * <p>Default methods that would wrap a message or a function are overridden, so that timers are named after their
+ * contents.
  */
 final class VirtualScheduler implements Scheduler, Closeable {
     private static final double MAX_FREQUENCY = 1000;
@@ -64,9 +64,12 @@ final class VirtualScheduler implements Scheduler, Closeable {
             throw new IllegalArgumentException("the period of a timer must be positive, was " + periodNanos + " ns");
         }
         Endpoint owner = ownerOfNext();
-        return owner == null
-                ? Cancellable.alreadyCancelled()
-                : new Periodic(controller, job, periodNanos, fixedRate).start(owner, deadline(delayNanos));
+        if (owner == null) {
+            return Cancellable.alreadyCancelled();
+        }
+        Periodic timer = new Periodic(controller, job, periodNanos, fixedRate);
+        timer.arm(owner, deadline(delayNanos));
+        return timer;
     }
 
     private Endpoint ownerOfNext() {
@@ -152,12 +155,6 @@ final class VirtualScheduler implements Scheduler, Closeable {
 
     @Override
     public Cancellable scheduleWithFixedDelay(
-            Duration initial, Duration delay, Runnable body, ExecutionContext executor) {
-        return repeat(initial.toNanos(), delay.toNanos(), false, run(body));
-    }
-
-    @Override
-    public Cancellable scheduleWithFixedDelay(
             FiniteDuration initial, FiniteDuration delay, ActorRef receiver, Object message,
             ExecutionContext executor, ActorRef sender) {
         return repeat(initial.toNanos(), delay.toNanos(), false, send(receiver, message, sender));
@@ -168,18 +165,6 @@ final class VirtualScheduler implements Scheduler, Closeable {
             Duration initial, Duration delay, ActorRef receiver, Object message,
             ExecutionContext executor, ActorRef sender) {
         return repeat(initial.toNanos(), delay.toNanos(), false, send(receiver, message, sender));
-    }
-
-    @Override
-    public Cancellable scheduleAtFixedRate(
-            FiniteDuration initial, FiniteDuration interval, Runnable body, ExecutionContext executor) {
-        return repeat(initial.toNanos(), interval.toNanos(), true, run(body));
-    }
-
-    @Override
-    public Cancellable scheduleAtFixedRate(
-            Duration initial, Duration interval, Runnable body, ExecutionContext executor) {
-        return repeat(initial.toNanos(), interval.toNanos(), true, run(body));
     }
 
     @Override
@@ -200,12 +185,6 @@ final class VirtualScheduler implements Scheduler, Closeable {
     @Deprecated
     public Cancellable schedule(
             FiniteDuration initial, FiniteDuration interval, Runnable body, ExecutionContext executor) {
-        return repeat(initial.toNanos(), interval.toNanos(), true, run(body));
-    }
-
-    @Override
-    @Deprecated
-    public Cancellable schedule(Duration initial, Duration interval, Runnable body, ExecutionContext executor) {
         return repeat(initial.toNanos(), interval.toNanos(), true, run(body));
     }
 

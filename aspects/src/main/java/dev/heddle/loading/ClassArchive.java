@@ -1,9 +1,7 @@
 package dev.heddle.loading;
 
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -119,21 +117,12 @@ final class ClassArchive {
     }
 
     private static byte[] recordOf(String name, Stored stored) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            byte[] encoded = name.getBytes(StandardCharsets.UTF_8);
-            out.writeLong(0);
-            out.writeShort(encoded.length);
-            out.write(encoded);
-            out.writeInt(stored.source());
-            out.write(stored.buffer(), stored.offset(), stored.length());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        ByteBuffer record = ByteBuffer.wrap(bytes.toByteArray());
-        int length = record.capacity() - HEADER;
-        record.putInt(length).putInt(checksum(record.slice(HEADER, length)));
-        return record.array();
+        byte[] encoded = name.getBytes(StandardCharsets.UTF_8);
+        int length = Short.BYTES + encoded.length + Integer.BYTES + stored.length();
+        ByteBuffer record = ByteBuffer.allocate(HEADER + length).position(HEADER);
+        record.putShort((short) encoded.length).put(encoded);
+        record.putInt(stored.source()).put(stored.buffer(), stored.offset(), stored.length());
+        return record.rewind().putInt(length).putInt(checksum(record.slice(HEADER, length))).array();
     }
 
     private static int checksum(ByteBuffer bytes) {

@@ -14,7 +14,6 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
 
@@ -41,8 +40,12 @@ final class ClassPath implements AutoCloseable {
                     Path next = todo.poll().toAbsolutePath().normalize();
                     if (Files.exists(next) && seen.add(next)) {
                         ClassPathEntry entry = ClassPathEntry.open(next);
-                        entries.add(entry);
                         todo.addAll(manifestClassPath(entry));
+                        if (isDistribution(entry)) {
+                            entry.close();
+                        } else {
+                            entries.add(entry);
+                        }
                     }
                 }
             }
@@ -50,19 +53,7 @@ final class ClassPath implements AutoCloseable {
             new ClassPath(entries).close();
             throw e;
         }
-        return new ClassPath(entries).without(ClassPath::isDistribution);
-    }
-
-    private ClassPath without(Predicate<ClassPathEntry> unwanted) {
-        List<ClassPathEntry> kept = new ArrayList<>();
-        for (ClassPathEntry entry : entries) {
-            if (unwanted.test(entry)) {
-                entry.close();
-            } else {
-                kept.add(entry);
-            }
-        }
-        return new ClassPath(kept);
+        return new ClassPath(entries);
     }
 
     private static boolean isDistribution(ClassPathEntry entry) {

@@ -1,8 +1,6 @@
 package dev.heddle.loading;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Path;
 import java.security.CodeSource;
@@ -143,20 +141,13 @@ final class TargetClassLoader extends ClassLoader {
     }
 
     private byte[] parentBytes(String resource) {
-        try (InputStream in = getParent().getResourceAsStream(resource)) {
-            return in == null ? null : in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + resource, e);
-        }
+        return TargetClassPath.bytesOf(getParent(), resource);
     }
 
     @Override
     public URL getResource(String name) {
-        ClassPathEntry entry = classPath.find(name);
-        if (entry != null) {
-            return entry.url(name);
-        }
-        return hidesFromParent(name) ? null : getParent().getResource(name);
+        URL own = findResource(name);
+        return own != null || hidesFromParent(name) ? own : getParent().getResource(name);
     }
 
     @Override

@@ -21,6 +21,8 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.jdk.Clocks;
 import java.util.NavigableMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import scala.Option;
 
 /**
@@ -90,30 +92,22 @@ final class SimulatedSnapshots extends AddressRef {
         }
     }
 
-    private void request(String text, ActorRef sender, Request request, Failure failure) {
+    private void request(String text, ActorRef sender, Supplier<Object> request, Function<Throwable, Object> failure) {
         database.request(text, () -> {
             Object answer;
             try {
                 if (!present) {
                     throw new IllegalStateException("no snapshot store is configured");
                 }
-                answer = request.run();
+                answer = request.get();
             } catch (Exception e) {
-                answer = failure.of(e);
+                answer = failure.apply(e);
             }
             sender.tell(answer, this);
-        }, cause -> sender.tell(failure.of(cause), this));
+        }, cause -> sender.tell(failure.apply(cause), this));
     }
 
     private NavigableMap<Long, StoredSnapshot> snapshots(String persistenceId) {
         return database.database().entity(Plugins.key(database, config, persistenceId)).snapshots;
-    }
-
-    private interface Request {
-        Object run() throws Exception;
-    }
-
-    private interface Failure {
-        Object of(Throwable cause);
     }
 }

@@ -10,6 +10,7 @@ import dev.heddle.akka.internal.Futures;
 import dev.heddle.akka.persistence.Database.Entity;
 import dev.heddle.harness.schedule.ObjectText;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import scala.Option;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
@@ -51,7 +52,7 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
         return update("delete state", persistenceId, revision, () -> null);
     }
 
-    private Future<Done> update(String text, String persistenceId, long revision, Content content) {
+    private Future<Done> update(String text, String persistenceId, long revision, Supplier<StoredObject> content) {
         Promise<Done> answer = Promise$.MODULE$.apply();
         database.persist(text, () -> answer.complete(Try.apply(() -> {
             Entity entity = database.database().entity(persistenceId);
@@ -64,10 +65,6 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
             return Done.getInstance();
         })), answer::failure);
         return answer.future();
-    }
-
-    private interface Content {
-        StoredObject get();
     }
 
     @Override
