@@ -17,7 +17,7 @@ import org.aspectj.lang.annotation.SuppressAjWarnings;
 /** Advice on the start and the end of an actor system, and on the actors that Akka creates for itself. */
 public aspect Systems {
     before() : execution(ActorSystemImpl.new(..)) {
-        Advice.makesSystem();
+        Advice.createsSystem();
     }
 
     ActorSystem.Settings around(Config config, String name) :
@@ -66,14 +66,14 @@ public aspect Systems {
         Advice.startedActor(actor);
     }
 
-    pointcut makingInfrastructure() :
+    pointcut creatingInfrastructure() :
             execution(* ActorSystemImpl.systemActorOf(..)) || execution(* ActorSystemImpl.registerExtension(..));
 
-    before() : makingInfrastructure() {
+    before() : creatingInfrastructure() {
         Advice.beginInfrastructure();
     }
 
-    after() : makingInfrastructure() {
+    after() : creatingInfrastructure() {
         Advice.endInfrastructure();
     }
 }

@@ -165,9 +165,9 @@ public final class Advice {
     }
 
     /** Returns the path of an ask's temporary actor. */
-    public static ActorPath askPath(ActorPath akkas) {
+    public static ActorPath askPath(ActorPath original) {
         SystemController controller = current();
-        return controller == null ? akkas : controller.naming().askPath(akkas);
+        return controller == null ? original : controller.naming().askPath(original);
     }
 
     // ---- the system ----
@@ -178,7 +178,7 @@ public final class Advice {
     }
 
     /** Called before an actor system is created, which nodes must not do. */
-    public static void makesSystem() {
+    public static void createsSystem() {
         refuseToNodes("created another actor system", "use getContext().getSystem() instead");
     }
 

@@ -15,7 +15,7 @@ class AkkaMessage extends Message {
     /** A snapshot of the message when it was sent, see {@link Texts#state}. */
     private final Object state;
     /** True if the network duplicated the message. The copies share an object, unlike copies on a real network. */
-    private boolean doubled;
+    private boolean duplicated;
 
     AkkaMessage(Endpoint from, Receiver receiver, Envelope envelope, Texts texts) {
         this(from, receiver, envelope, texts, texts.state(envelope.message()));
@@ -32,7 +32,7 @@ class AkkaMessage extends Message {
     /** An actor may change a message that it has sent to itself. */
     @Override
     protected String changedText() {
-        return state == envelope.message() || doubled || from() == to()
+        return state == envelope.message() || duplicated || from() == to()
                 ? null
                 : texts.changed(state, envelope.message());
     }
@@ -45,8 +45,8 @@ class AkkaMessage extends Message {
     @Override
     protected Message copy() {
         AkkaMessage copy = new AkkaMessage(from(), receiver, envelope, texts, state);
-        copy.doubled = true;
-        doubled = true;
+        copy.duplicated = true;
+        duplicated = true;
         return copy;
     }
 

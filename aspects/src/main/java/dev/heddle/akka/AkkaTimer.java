@@ -8,13 +8,13 @@ import dev.heddle.harness.world.Timer;
 final class AkkaTimer extends Timer implements Cancellable {
     private final SystemController controller;
     private final TimerJob job;
-    private final Periodic periodic;
+    private final PeriodicTimer periodic;
     private boolean cancelled;
 
     /**
      * @param periodic arms the next timer when this timer fires, or null
      */
-    AkkaTimer(SystemController controller, Endpoint owner, long deadlineNanos, TimerJob job, Periodic periodic) {
+    AkkaTimer(SystemController controller, Endpoint owner, long deadlineNanos, TimerJob job, PeriodicTimer periodic) {
         super(owner, deadlineNanos);
         this.controller = controller;
         this.job = job;
@@ -23,7 +23,7 @@ final class AkkaTimer extends Timer implements Cancellable {
 
     @Override
     protected void perform() {
-        if (periodic != null && !periodic.isCancelled() && !job.pointless()) {
+        if (periodic != null && !periodic.isCancelled() && !job.isReceiverTerminated()) {
             periodic.arm(this);
         }
         controller.fire(owner().node(), job);

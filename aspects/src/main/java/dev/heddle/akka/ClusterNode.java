@@ -70,7 +70,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     /** The application's running actors, with their singleton or entity name, or an empty string. */
     private final Map<ActorCell, String> actors = new LinkedHashMap<>();
     /** The last decision of the split-brain resolver, or null. */
-    private DowningDecision removal;
+    private DowningDecision downing;
     private HttpServers http;
 
     ClusterNode(ClusterSystem cluster, Node node) {
@@ -85,7 +85,7 @@ final class ClusterNode extends NodeSlot implements Wire {
         begin(drawn);
         system = null;
         entry = null;
-        removal = null;
+        downing = null;
         http = new HttpServers();
         NodeRegistry registry = new ClusterRegistry(cluster.definition, port, this);
         controller = new SystemController(port, registry, cluster.database, cluster.loader);
@@ -222,7 +222,7 @@ final class ClusterNode extends NodeSlot implements Wire {
 
     /** Records a decision of the split-brain resolver. */
     void recordDowning(String decision, List<Address> members) {
-        removal = new DowningDecision(decision, members.stream().map(member -> nameAt(member.toString())).toList(),
+        downing = new DowningDecision(decision, members.stream().map(member -> nameAt(member.toString())).toList(),
                 view().votingMembers());
     }
 
@@ -230,7 +230,7 @@ final class ClusterNode extends NodeSlot implements Wire {
     ClusterView view() {
         actors.keySet().removeIf(ActorCell::isTerminated);
         List<String> unique = actors.values().stream().filter(name -> !name.isEmpty()).toList();
-        return new ClusterView(system, other -> nameAt(other.toString()), unique, removal,
+        return new ClusterView(system, other -> nameAt(other.toString()), unique, downing,
                 () -> actors.keySet().stream()
                         .map(ActorCell::actor).filter(Objects::nonNull).map(TypedActors::instance).toList());
     }

@@ -36,13 +36,13 @@ final class Naming {
     /**
      * Returns the path that the answer to an ask is sent to.
      *
-     * @param akkas the path that Akka would use
+     * @param original the path that Akka would use
      */
-    ActorPath askPath(ActorPath akkas) {
+    ActorPath askPath(ActorPath original) {
         NodeSlot slot = controller.slot();
-        if (slot == null || akkas.name().contains(NodeRegistry.ASK)) {
-            return akkas;
+        if (slot == null || original.name().contains(NodeRegistry.ASK)) {
+            return original;
         }
-        return akkas.parent().child(slot.name() + NodeRegistry.ASK + slot.nextAsk());
+        return original.parent().child(slot.name() + NodeRegistry.ASK + slot.nextAsk());
     }
 }

@@ -43,9 +43,9 @@ final class RunQueue {
             work.run();
         } catch (Unwind | PowerLoss ended) {
             controller.running(outer);
-        } catch (HookError theUsers) {
+        } catch (HookError userError) {
             controller.running(outer);
-            throw theUsers;
+            throw userError;
         } catch (OutOfMemoryError exhausted) {
             controller.running(outer);
             controller.failures().exhausted(exhausted);

@@ -10,7 +10,7 @@ interface TimerJob extends Runnable {
     String text();
 
     /** Returns true if a periodic timer may end, because its receiver is gone. */
-    default boolean pointless() {
+    default boolean isReceiverTerminated() {
         return false;
     }
 
@@ -41,7 +41,7 @@ interface TimerJob extends Runnable {
         }
 
         @Override
-        public boolean pointless() {
+        public boolean isReceiverTerminated() {
             return receiver instanceof InternalActorRef actor && actor.isTerminated();
         }
 

@@ -67,7 +67,7 @@ final class VirtualScheduler implements Scheduler, Closeable {
         if (owner == null) {
             return Cancellable.alreadyCancelled();
         }
-        Periodic timer = new Periodic(controller, job, periodNanos, fixedRate);
+        PeriodicTimer timer = new PeriodicTimer(controller, job, periodNanos, fixedRate);
         timer.arm(owner, deadline(delayNanos));
         return timer;
     }

@@ -72,7 +72,7 @@ record ActorView(Object actor, Object state, int starts) implements NodeView {
     }
 
     /** Returns a node's state as the end of a sentence about the node. */
-    static String words(NodeView view, Function<Object, String> text) {
+    static String describe(NodeView view, Function<Object, String> text) {
         if (view instanceof ActorView actor && !actor.hasFields()) {
             return "is " + text.apply(actor.state);
         }

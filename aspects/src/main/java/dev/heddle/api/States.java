@@ -175,13 +175,13 @@ public final class States {
         if (memory != null) {
             read.put("memory", memory);
         }
-        String values = read.entrySet().stream().map(this::words).collect(Collectors.joining("; "));
+        String values = read.entrySet().stream().map(this::describe).collect(Collectors.joining("; "));
         return Violation.of(id, names, values.isEmpty() ? "the property does not hold" : values);
     }
 
-    private String words(Map.Entry<String, Object> read) {
+    private String describe(Map.Entry<String, Object> read) {
         if (read.getValue() instanceof NodeView view) {
-            return read.getKey() + " " + ActorView.words(view, cluster::text);
+            return read.getKey() + " " + ActorView.describe(view, cluster::text);
         } else if (!read.getKey().equals(CLIENTS)) {
             return read.getKey() + " is " + cluster.text(read.getValue());
         }

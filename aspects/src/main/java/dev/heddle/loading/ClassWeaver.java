@@ -48,8 +48,8 @@ final class ClassWeaver {
         if (Origin.isHeddle(name) || !joinPoints.mayOccurIn(internalName, file)) {
             return bytes;
         }
-        byte[] led = file.mentionsMarker() ? MethodReferences.replacedIn(bytes) : bytes;
-        byte[] woven = weave(name, led);
+        byte[] redirected = file.mentionsMarker() ? MethodReferences.replacedIn(bytes) : bytes;
+        byte[] woven = weave(name, redirected);
         if (JoinPoints.REQUIRED.contains(Library.nameInAkka(internalName)) && !weaver().isAdvised(woven)) {
             throw new LoadingException("Heddle's aspects do not fit " + entry.path() + ": they advise no method of "
                     + name + "; use Akka " + Library.AKKA.supported + " or Pekko "

@@ -39,7 +39,7 @@ final class LoadTimeWeaver extends WeavingAdaptor {
         this.aspectNames = aspects.stream().map(name -> name.replace('.', '/')).collect(Collectors.toUnmodifiableSet());
         this.generatedClassHandler = generated;
         createMessageHandler();
-        setMessageHandler(new Refusal());
+        setMessageHandler(new ThrowingHandler());
         bcelWorld = new World(getMessageHandler());
         // Third-party classes mention missing types. Errors of the weaver are reported at any lint level.
         bcelWorld.getLint().loadDefaultProperties();
@@ -95,7 +95,7 @@ final class LoadTimeWeaver extends WeavingAdaptor {
     }
 
     /** Turns the weaver's warnings and errors into exceptions, and ignores other messages. */
-    private static final class Refusal implements IMessageHandler {
+    private static final class ThrowingHandler implements IMessageHandler {
 
         @Override
         public boolean handleMessage(IMessage message) {

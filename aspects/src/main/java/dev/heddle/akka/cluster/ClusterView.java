@@ -26,28 +26,28 @@ public final class ClusterView implements NodeView {
     private final List<String> runs;
     private final Supplier<List<Object>> actors;
     private final Function<Address, String> names;
-    private final DowningDecision removal;
+    private final DowningDecision downing;
     private final boolean shuttingDown;
 
     /**
      * @param names returns the name of the node at an address
      * @param runs the names of the running singletons and entities
-     * @param removal the last decision of the node's split-brain resolver, or null
+     * @param downing the last decision of the node's split-brain resolver, or null
      * @param actors returns the states of all running actors
      */
     public ClusterView(
-            ActorSystem system, Function<Address, String> names, List<String> runs, DowningDecision removal,
+            ActorSystem system, Function<Address, String> names, List<String> runs, DowningDecision downing,
             Supplier<List<Object>> actors) {
         state = Cluster.get(system).state();
         this.names = names;
         this.runs = runs;
-        this.removal = removal;
+        this.downing = downing;
         this.actors = actors;
         shuttingDown = CoordinatedShutdown.get(system).getShutdownReason().isPresent();
     }
 
-    DowningDecision removal() {
-        return removal;
+    DowningDecision downing() {
+        return downing;
     }
 
     /** Returns true if the node is shutting down, whatever the reason. */
@@ -114,8 +114,8 @@ public final class ClusterView implements NodeView {
             members.add(names.apply(member.address()) + " " + member.status() + unreachable);
         }
         field.accept("members", members);
-        if (removal != null) {
-            field.accept("resolver", removal.toString());
+        if (downing != null) {
+            field.accept("resolver", downing.toString());
         }
         if (!runs.isEmpty()) {
             field.accept("runs", runs);

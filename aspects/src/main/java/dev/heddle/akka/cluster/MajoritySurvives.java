@@ -23,29 +23,29 @@ record MajoritySurvives(String id) implements Invariant {
         return new Watch();
     }
 
-    private static final class Watched {
+    private static final class NodeHistory {
         boolean started;
         boolean failed;
-        DowningDecision removal;
+        DowningDecision downing;
     }
 
     private final class Watch implements Monitor {
-        private Watched[] nodes = {};
+        private NodeHistory[] nodes = {};
         /** True for two nodes that were ever cut off from each other, or differed in reaching a third node. */
         private boolean[][] apart;
 
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
             if (nodes.length == 0) {
-                nodes = IntStream.range(0, cluster.size()).mapToObj(i -> new Watched()).toArray(Watched[]::new);
+                nodes = IntStream.range(0, cluster.size()).mapToObj(i -> new NodeHistory()).toArray(NodeHistory[]::new);
                 apart = new boolean[nodes.length][nodes.length];
             }
             ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
-            DowningDecision removal = view == null ? null : view.removal();
+            DowningDecision downing = view == null ? null : view.downing();
             Violation violation = null;
-            if (removal != null && removal != nodes[acted].removal) {
-                nodes[acted].removal = removal;
-                violation = removal.decision().equals(UNSTABLE) ? null : judge(cluster, acted, removal);
+            if (downing != null && downing != nodes[acted].downing) {
+                nodes[acted].downing = downing;
+                violation = downing.decision().equals(UNSTABLE) ? null : judge(cluster, acted, downing);
             }
             observe(cluster);
             return violation;
@@ -75,17 +75,17 @@ record MajoritySurvives(String id) implements Invariant {
         }
 
         /** Checks a downing decision against the faults so far. */
-        private Violation judge(Cluster cluster, int by, DowningDecision removal) {
+        private Violation judge(Cluster cluster, int by, DowningDecision downing) {
             List<Integer> group = IntStream.range(0, nodes.length)
                     .filter(node -> !nodes[node].failed && !apart[by][node])
-                    .filter(node -> removal.members().contains(cluster.name(node)))
+                    .filter(node -> downing.members().contains(cluster.name(node)))
                     .boxed().toList();
             boolean healthy = group.stream().noneMatch(a -> group.stream().anyMatch(b -> apart[a][b]));
-            List<String> removed = group.stream().map(cluster::name).filter(removal.removed()::contains).toList();
-            return removed.isEmpty() || !healthy || group.size() * 2 <= removal.members().size()
+            List<String> removed = group.stream().map(cluster::name).filter(downing.removed()::contains).toList();
+            return removed.isEmpty() || !healthy || group.size() * 2 <= downing.members().size()
                     ? null
                     : Violation.of(id, removed, cluster.name(by) + " removes " + String.join(", ", removed) + " ("
-                            + removal.decision() + "), although " + group.size() + " of " + removal.members().size()
+                            + downing.decision() + "), although " + group.size() + " of " + downing.members().size()
                             + " members, among them these, were always connected");
         }
     }

@@ -4,7 +4,7 @@ import akka.actor.Cancellable;
 import dev.heddle.harness.world.Endpoint;
 
 /** A periodic timer, which arms a new {@link AkkaTimer} for each firing. */
-final class Periodic implements Cancellable {
+final class PeriodicTimer implements Cancellable {
     private final SystemController controller;
     private final TimerJob job;
     private final long periodNanos;
@@ -15,7 +15,7 @@ final class Periodic implements Cancellable {
     /**
      * @param fixedRate true to count periods from the last deadline, false to count them from the last firing
      */
-    Periodic(SystemController controller, TimerJob job, long periodNanos, boolean fixedRate) {
+    PeriodicTimer(SystemController controller, TimerJob job, long periodNanos, boolean fixedRate) {
         this.controller = controller;
         this.job = job;
         this.periodNanos = periodNanos;
