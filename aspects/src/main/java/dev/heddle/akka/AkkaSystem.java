@@ -113,6 +113,7 @@ final class AkkaSystem extends ScenarioSystem {
         for (Node node : world.nodes()) {
             registry.slot(node).reset();
         }
+        definition.resetStandIns();
         registry.reset();
         controller.reset();
         if (controller.infrastructure().isTouched()

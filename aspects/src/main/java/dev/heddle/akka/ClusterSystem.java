@@ -98,6 +98,7 @@ final class ClusterSystem extends ScenarioSystem {
 
     @Override
     public void reset() {
+        definition.resetStandIns();
         database.clear();
         nodes.forEach(ClusterNode::reset);
         StaticCounters.reset();

@@ -1,6 +1,7 @@
 package dev.heddle.akka;
 
 import com.typesafe.config.ConfigException;
+import dev.heddle.api.Definition;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioMethods;
 import dev.heddle.api.Setup;
@@ -91,7 +92,7 @@ public final class ScenarioTargets implements TargetFactory {
 
     @Override
     public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
-        Scenario scenario = define(new Setup(nodes, network, bugs, options));
+        Scenario scenario = Definition.collectStandIns(() -> define(new Setup(nodes, network, bugs, options)));
         if (scenario == null) {
             throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
         }

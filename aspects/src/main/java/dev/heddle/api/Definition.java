@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
@@ -44,6 +45,7 @@ public final class Definition {
     Function<Object, String> messageText;
     String config = "";
     private final List<String> names;
+    private List<StandIn<?>> standIns = List.of();
     private String systemName;
 
     Definition(List<? extends NodeSpec<?, ?>> specs) {
@@ -63,6 +65,26 @@ public final class Definition {
     /** Returns the settings of a scenario. */
     public static Definition of(Scenario scenario) {
         return scenario.definition;
+    }
+
+    /** Calls a scenario method, and assigns the stand-ins that it creates to the returned scenario. */
+    public static Scenario collectStandIns(Supplier<Scenario> method) {
+        List<StandIn<?>> created = new ArrayList<>();
+        StandIn.CREATED.set(created);
+        try {
+            Scenario scenario = method.get();
+            if (scenario != null) {
+                scenario.definition.standIns = created;
+            }
+            return scenario;
+        } finally {
+            StandIn.CREATED.remove();
+        }
+    }
+
+    /** Forgets the state of the scenario's stand-ins after an execution. */
+    public void resetStandIns() {
+        standIns.forEach(StandIn::reset);
     }
 
     public List<String> nodes() {

@@ -1,5 +1,6 @@
 package dev.heddle.api;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -10,6 +11,9 @@ import java.util.function.Supplier;
  * @param <T> the interface through which actors call the service
  */
 public final class StandIn<T> {
+    /** The stand-ins that the running scenario method has created, or null outside of such a method. */
+    static final ThreadLocal<List<StandIn<?>>> CREATED = new ThreadLocal<>();
+
     private final Class<T> type;
     private final Supplier<? extends T> factory;
     private T instance;
@@ -21,6 +25,9 @@ public final class StandIn<T> {
         }
         this.type = type;
         this.factory = Objects.requireNonNull(factory, "factory");
+        if (CREATED.get() != null) {
+            CREATED.get().add(this);
+        }
     }
 
     public Class<T> type() {

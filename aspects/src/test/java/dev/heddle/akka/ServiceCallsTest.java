@@ -27,4 +27,12 @@ class ServiceCallsTest {
             assertEquals(List.of(), rig.failures());
         }
     }
+
+    @Test
+    void aStandInWithoutAProxyIsResetForEachExecution() {
+        try (Rig rig = Rig.of("Paying", "direct")) {
+            assertEquals(List.of("charged 3 of 3"), rig.run(Script.start().command("pay")).responses());
+            assertEquals(List.of("charged 3 of 3"), rig.run(Script.start().command("pay")).responses());
+        }
+    }
 }

@@ -2,6 +2,7 @@ package dev.heddle.scenarios;
 
 import akka.actor.AbstractActor;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -45,9 +46,10 @@ final class Paying {
         }
     }
 
-    Scenario paying() {
+    Scenario paying(Setup setup) {
+        boolean direct = "direct".equals(setup.option("case", "", "direct to call the stand-in without a proxy"));
         var payments = Scenario.standIn(Payments.class, FakePayments::new);
-        var customer = Scenario.node("n1", n -> new Customer(n.use(payments)));
+        var customer = Scenario.node("n1", n -> new Customer(direct ? payments.instance() : n.use(payments)));
         return Scenario.of(customer).clientsSend(customer, rng -> "pay").tolerates("service");
     }
 }
