@@ -30,6 +30,8 @@ final class ModelSpec<S> implements SequentialSpec<S> {
         if (messages.size() > MAX_KNOWN) {
             messages.clear();
         }
-        return model.step(state, messages.computeIfAbsent(command, scenario.commands.all()::message), answer);
+        Object message = messages.computeIfAbsent(
+                command, text -> scenario.commands().message(text, DrawnCommands.NOBODY.ref()));
+        return model.step(state, message, answer);
     }
 }

@@ -5,6 +5,8 @@ import static dev.heddle.api.Scenario.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import akka.actor.ActorRef;
+import dev.heddle.harness.random.Rng;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,5 +28,22 @@ class ScenarioTest {
                 .answersEachCommand(Duration.ofSeconds(30)));
         assertEquals(Duration.ofMinutes(3), scenario.settles());
         assertEquals(1, scenario.preferences().settleShare());
+    }
+
+    @Test
+    void aModelReadsCustomCommandsThatNeedAReplyAddress() {
+        Definition scenario = Definition.of(Scenario.of(node("n1", n -> "no actor")).commands(new Commands() {
+            @Override
+            public String next(int count, Rng rng) {
+                return "3";
+            }
+
+            @Override
+            public Object message(String text, ActorRef client) {
+                return Integer.valueOf(text);
+            }
+        }));
+        ModelSpec<Integer> sum = new ModelSpec<>(scenario, 0, (state, command, answer) -> state + (int) command);
+        assertEquals(5, sum.step(2, "3", null));
     }
 }
