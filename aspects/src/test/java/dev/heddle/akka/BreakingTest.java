@@ -68,7 +68,7 @@ class BreakingTest {
     }
 
     @Test
-    void aNodeMustNotMakeASystemOfItsOwn() {
+    void aNodeMustNotCreateAnActorSystem() {
         try (Rig rig = Rig.of("Breaking", "terminate").run(Script.start().command("another"))) {
             assertEquals("n1 created another actor system", rig.uncontrolled());
         }

@@ -56,7 +56,7 @@ class FaultsTest {
     }
 
     @Test
-    void exceptionIsSupervisionsAndNobodysFault() {
+    void injectedExceptionIsSupervisedAndNotReported() {
         Script script = Script.start().command("count").hold().command("count")
                 .follow("throw n1 during deliver c1 -> n1 count #2").settle().command("count");
         try (Rig rig = run("count", script)) {

@@ -73,14 +73,14 @@ class HostileTest {
     @Test
     void eachMisbehaviorHasTheExpectedExitCode() throws Exception {
         List<String> lines = EXPECTED.lines().toList();
-        List<String> deeds = List.of(lines.get(0).substring(PLACE_WIDTH).split(" +"));
+        List<String> actions = List.of(lines.get(0).substring(PLACE_WIDTH).split(" +"));
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {
             // The first row runs alone, so that the others find most classes loaded.
-            StringBuilder actual = new StringBuilder(lines.get(0) + "\n" + row(lines.get(1), deeds) + "\n");
+            StringBuilder actual = new StringBuilder(lines.get(0) + "\n" + row(lines.get(1), actions) + "\n");
             List<Future<String>> rows = new ArrayList<>();
             for (String line : lines.subList(2, lines.size())) {
-                rows.add(threads.submit(() -> row(line, deeds)));
+                rows.add(threads.submit(() -> row(line, actions)));
             }
             for (Future<String> row : rows) {
                 actual.append(row.get()).append('\n');
@@ -91,18 +91,18 @@ class HostileTest {
         }
     }
 
-    private static String row(String expected, List<String> deeds) throws Exception {
+    private static String row(String expected, List<String> actions) throws Exception {
         String place = expected.substring(0, PLACE_WIDTH).trim();
         String[] cells = expected.substring(PLACE_WIDTH).split(" +");
         StringBuilder row = new StringBuilder(expected.substring(0, PLACE_WIDTH - 1));
         for (int i = 0; i < cells.length; i++) {
-            String code = cells[i].equals("-") ? "-" : exitCode(place, deeds.get(i));
-            row.append(String.format(" %-" + deeds.get(i).length() + "s", code));
+            String code = cells[i].equals("-") ? "-" : exitCode(place, actions.get(i));
+            row.append(String.format(" %-" + actions.get(i).length() + "s", code));
         }
         return row.toString().stripTrailing();
     }
 
-    private static String exitCode(String place, String deed) throws Exception {
-        return String.valueOf(Verdict.of("Hostile", Map.of("place", place, "deed", deed)).exitCode());
+    private static String exitCode(String place, String action) throws Exception {
+        return String.valueOf(Verdict.of("Hostile", Map.of("place", place, "action", action)).exitCode());
     }
 }

@@ -81,7 +81,7 @@ class MessagesTest {
     }
 
     @Test
-    void unstashedMessagesWaitForWhatAkkaHasQueued() {
+    void unstashedMessagesRunAfterQueuedWork() {
         try (Rig rig = run("stashOrder", Script.start().command("one").command("two").command("open"))) {
             assertEquals(List.of(" one", " one child two"), rig.responses());
         }
@@ -126,7 +126,7 @@ class MessagesTest {
     }
 
     @Test
-    void topLevelActorsBelongToWhoeverMadeThem() {
+    void topLevelActorsBelongToTheCreatingNode() {
         try (Rig rig = Rig.of("Messages", "topLevel")) {
             for (int i = 0; i < 2; i++) {
                 rig.run(Script.start().command("go"));

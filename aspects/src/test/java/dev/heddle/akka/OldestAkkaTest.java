@@ -24,7 +24,7 @@ class OldestAkkaTest {
         opened.close();
     }
 
-    private static void eventsAreThoseOfTheNewest(String scenario, String caseName, Script script, Script same) {
+    private static void assertSameEventsAsNewest(String scenario, String caseName, Script script, Script same) {
         try (Rig oldest = Rig.of(opened, scenario, caseName).run(script);
                 Rig newest = Rig.of(scenario, caseName).run(same)) {
             assertTrue(newest.events().size() > 0);
@@ -39,18 +39,18 @@ class OldestAkkaTest {
     void messages() {
         for (String name : List.of("tell", "self", "forward", "ask", "stash", "selection", "router", "events",
                 "deadLetters", "topLevel")) {
-            eventsAreThoseOfTheNewest("Messages", name, Script.start().command("go").command("open"),
+            assertSameEventsAsNewest("Messages", name, Script.start().command("go").command("open"),
                     Script.start().command("go").command("open"));
         }
     }
 
     @Test
     void deathsAndFailures() {
-        eventsAreThoseOfTheNewest("Watching", "peer",
+        assertSameEventsAsNewest("Watching", "peer",
                 Script.start().crash("n2").recover("n2").command("go").crash("n2"),
                 Script.start().crash("n2").recover("n2").command("go").crash("n2"));
         for (String name : List.of("restart", "kill", "task")) {
-            eventsAreThoseOfTheNewest("Supervising", name, Script.start().command("go"), Script.start().command("go"));
+            assertSameEventsAsNewest("Supervising", name, Script.start().command("go"), Script.start().command("go"));
         }
     }
 
@@ -58,11 +58,11 @@ class OldestAkkaTest {
     @Test
     void timersAndTasks() {
         for (String name : List.of("timers", "fsm", "scheduler", "clock")) {
-            eventsAreThoseOfTheNewest("Timed", name, Script.start().command("go").fire().fire(),
+            assertSameEventsAsNewest("Timed", name, Script.start().command("go").fire().fire(),
                     Script.start().command("go").fire().fire());
         }
         for (String name : List.of("scala", "onCommonPool", "askThenApply", "await")) {
-            eventsAreThoseOfTheNewest("Tasks", name, Script.start().command("go"), Script.start().command("go"));
+            assertSameEventsAsNewest("Tasks", name, Script.start().command("go"), Script.start().command("go"));
         }
     }
 }

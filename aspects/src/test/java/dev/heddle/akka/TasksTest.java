@@ -47,7 +47,7 @@ class TasksTest {
     }
 
     @Test
-    void whatFollowsAnAsk() {
+    void askCallbacksRunAsTasks() {
         try (Rig rig = run("askThenApply", Script.start().command("go"))) {
             answers(rig, "answer!");
         }

@@ -132,7 +132,7 @@ class TypedTest {
     }
 
     @Test
-    void supervisedFailureIsReportedAsThoseOfClassicActorsAre() {
+    void supervisedFailureIsReported() {
         try (Rig rig = run("supervised", Script.start().command("go"))) {
             assertEquals(List.of("n1/kid: java.lang.IllegalStateException: boom"), rig.failures());
             assertEquals("n1 -> n1/kid: after", rig.events().get(2));

@@ -50,7 +50,7 @@ class WatchingTest {
     }
 
     @Test
-    void watchingADeadIncarnationWatchesTheAddress() {
+    void watchOnACrashedActorIsRedirected() {
         try (Rig rig = run("rawPeer", Script.start().command("meet").crash("n2").recover("n2").command("watch")
                 .crash("n2"))) {
             assertEquals(1, rig.events().stream().filter("n2 -> n1: Terminated(n2)"::equals).count());

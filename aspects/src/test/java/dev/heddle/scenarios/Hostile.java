@@ -30,15 +30,15 @@ import java.util.Optional;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
-/** A node that misbehaves in one way ({@code --target-option deed=}) at one location ({@code place=}). */
+/** A node that misbehaves in one way ({@code --target-option action=}) at one location ({@code place=}). */
 public final class Hostile {
     private String place = "";
-    private Deed deed = Deed.NOTHING;
+    private Misbehavior action = Misbehavior.NOTHING;
 
     Scenario hostile(Setup setup) {
-        place = Objects.requireNonNullElse(setup.option("place", "", "where the deed is done"), "");
-        String chosen = Objects.requireNonNullElse(setup.option("deed", "", "what is done there"), "nothing");
-        deed = Deed.valueOf(chosen.toUpperCase(java.util.Locale.ROOT));
+        place = Objects.requireNonNullElse(setup.option("place", "", "the location of the misbehavior"), "");
+        String chosen = Objects.requireNonNullElse(setup.option("action", "", "the misbehavior"), "nothing");
+        action = Misbehavior.valueOf(chosen.toUpperCase(java.util.Locale.ROOT));
         at("define");
         return Scenario.of(Scenario.node("n", this::props).state(Object.class, this::view))
                 .messageText(place.equals("messageText") ? this::text : null)
@@ -49,7 +49,7 @@ public final class Hostile {
 
     private void at(String here) {
         if (place.equals(here)) {
-            deed.run();
+            action.run();
         }
     }
 
@@ -198,7 +198,7 @@ public final class Hostile {
         @Override
         public String toString() {
             hostile.at("value toString");
-            return hostile.deed.text(hostile.place.equals("value toString"), "value");
+            return hostile.action.text(hostile.place.equals("value toString"), "value");
         }
 
         @Override
@@ -232,19 +232,19 @@ public final class Hostile {
         @Override
         public String getMessage() {
             hostile.at("thrown getMessage");
-            return hostile.deed.text(hostile.place.equals("thrown getMessage"), "message");
+            return hostile.action.text(hostile.place.equals("thrown getMessage"), "message");
         }
 
         @Override
         public String toString() {
             hostile.at("thrown toString");
-            return hostile.deed.text(hostile.place.equals("thrown toString"), super.toString());
+            return hostile.action.text(hostile.place.equals("thrown toString"), super.toString());
         }
 
         @Override
         public StackTraceElement[] getStackTrace() {
             hostile.at("thrown getStackTrace");
-            return hostile.deed == Deed.NULL && hostile.place.equals("thrown getStackTrace")
+            return hostile.action == Misbehavior.NULL && hostile.place.equals("thrown getStackTrace")
                     ? null
                     : super.getStackTrace();
         }
@@ -328,7 +328,7 @@ public final class Hostile {
 
     /** A kind of misbehavior. */
     @SuppressWarnings("removal")
-    private enum Deed {
+    private enum Misbehavior {
         NOTHING {
             @Override
             void run() {}

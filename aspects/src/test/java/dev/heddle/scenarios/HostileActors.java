@@ -36,26 +36,26 @@ public final class HostileActors {
     }
 
     Scenario chosen(Setup setup) {
-        Consumer<Scripted> deed = actors.get(setup.option("case", "", "the actor").replace('-', ' '));
+        Consumer<Scripted> action = actors.get(setup.option("case", "", "the actor").replace('-', ' '));
         var node = Scenario.node("n", n -> Scripted.props((me, message) -> {
             if (message.equals("go")) {
-                deed.accept(me);
+                action.accept(me);
             }
         }));
         return Scenario.of(node).clientsSend(node, rng -> "go").maxCommands(3).settles(Duration.ofSeconds(1), 1);
     }
 
-    private interface Deed {
+    private interface ThrowingRunnable {
         void run() throws Exception;
     }
 
-    private void add(String name, Deed deed) {
-        actors.put(name, me -> run(deed));
+    private void add(String name, ThrowingRunnable action) {
+        actors.put(name, me -> run(action));
     }
 
-    private static void run(Deed deed) {
+    private static void run(ThrowingRunnable action) {
         try {
-            deed.run();
+            action.run();
         } catch (Exception e) {
             HostileActors.<RuntimeException>throwAsItIs(e);
         }

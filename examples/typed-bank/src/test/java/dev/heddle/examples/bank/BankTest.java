@@ -48,7 +48,7 @@ class BankTest {
     private static final int SEEDS = 5;
     private static final List<String> LOST_UPDATE = List.of("lost-update");
     private static final Path FOLDER = Path.of(System.getProperty("basedir", "."));
-    private static final TargetClassPath WOVEN = TargetClassPath.open(classPath(), BankTest.class.getClassLoader());
+    private static final TargetClassPath CLASSES = TargetClassPath.open(classPath(), BankTest.class.getClassLoader());
     private static final TargetFactory TARGETS = targets();
 
     private static List<Path> classPath() {
@@ -62,9 +62,9 @@ class BankTest {
 
     private static TargetFactory targets() {
         try {
-            return (TargetFactory) WOVEN.load("dev.heddle.akka.ScenarioTargets")
+            return (TargetFactory) CLASSES.load("dev.heddle.akka.ScenarioTargets")
                     .getConstructor(Class.class, String.class)
-                    .newInstance(WOVEN.load("dev.heddle.examples.bank.BankScenario"), "");
+                    .newInstance(CLASSES.load("dev.heddle.examples.bank.BankScenario"), "");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -72,7 +72,7 @@ class BankTest {
 
     @AfterAll
     static void close() {
-        WOVEN.close();
+        CLASSES.close();
     }
 
     private static Target target(int nodes, List<String> bugs) {
