@@ -22,7 +22,7 @@ class ArchitectureDocumentTest {
 
     @Test
     void everyTypeAndFolderItNamesExists() {
-        Set<String> types = House.sources().stream()
+        Set<String> types = SourceTree.sources().stream()
                 .map(f -> f.getFileName().toString().replaceFirst("\\.[a-z]+$", ""))
                 .collect(Collectors.toSet());
         List<String> gone = new ArrayList<>();
@@ -31,7 +31,7 @@ class ArchitectureDocumentTest {
             boolean folder = FOLDER.matcher(name).matches();
             if (folder || TYPE.matcher(name).matches()) {
                 checked++;
-                if (folder ? !Files.isDirectory(House.root().resolve(name)) : !types.contains(name)) {
+                if (folder ? !Files.isDirectory(SourceTree.root().resolve(name)) : !types.contains(name)) {
                     gone.add(name);
                 }
             }
@@ -41,9 +41,9 @@ class ArchitectureDocumentTest {
     }
 
     private static List<String> names() {
-        Path document = House.root().resolve("docs/ARCHITECTURE.md");
+        Path document = SourceTree.root().resolve("docs/ARCHITECTURE.md");
         List<String> names = new ArrayList<>();
-        String prose = String.join("\n", House.lines(document)).replaceAll("(?s)```.*?```", "");
+        String prose = String.join("\n", SourceTree.lines(document)).replaceAll("(?s)```.*?```", "");
         Matcher matcher = CODE.matcher(prose);
         while (matcher.find()) {
             names.add(matcher.group(1));

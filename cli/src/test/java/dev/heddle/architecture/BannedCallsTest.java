@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class BannedCallsTest {
     private static final Set<String> ENDS = Set.of("exit", "halt");
 
-    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(House.classes());
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(SourceTree.classes());
 
     @Test
     void noClockButTheWallClock() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * maven-plugin/, which have their own dependency tests.
  */
 class DependencyTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(House.classes());
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(SourceTree.classes());
 
     /** Any module may use Akka's logging, but not the rest of its package. */
     private static final DescribedPredicate<JavaClass> AKKA_INTERNALS = resideInAnyPackage(

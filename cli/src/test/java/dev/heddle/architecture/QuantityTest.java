@@ -22,17 +22,17 @@ class QuantityTest {
             Pattern.compile("(\\w|\\)) \\+ \"(,? (more )?)" + MANY + "|%,?d (more )?" + MANY);
 
     private static Stream<String> byHand(Path file) {
-        List<String> lines = House.lines(file);
+        List<String> lines = SourceTree.lines(file);
         return IntStream.range(0, lines.size())
                 .filter(i -> BY_HAND.matcher(lines.get(i)).find())
-                .mapToObj(i -> House.root().relativize(file) + ":" + (i + 1) + ": " + lines.get(i).strip());
+                .mapToObj(i -> SourceTree.root().relativize(file) + ":" + (i + 1) + ": " + lines.get(i).strip());
     }
 
     @Test
     void countsAreFormattedByQuantity() {
-        List<String> found = House.sources().stream()
+        List<String> found = SourceTree.sources().stream()
                 .filter(file -> MODULES.stream().anyMatch(
-                        module -> House.root().relativize(file).startsWith(Path.of(module, "src", "main"))))
+                        module -> SourceTree.root().relativize(file).startsWith(Path.of(module, "src", "main"))))
                 .flatMap(QuantityTest::byHand)
                 .toList();
         assertEquals(List.of(), found, "use dev.heddle.harness.schedule.Quantity in");

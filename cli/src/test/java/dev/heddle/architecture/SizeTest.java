@@ -18,9 +18,9 @@ class SizeTest {
 
     @Test
     void noFileIsLongerThan450Lines() {
-        List<String> tooLong = House.sources().stream()
-                .filter(f -> House.lines(f).size() > MAX_LINES)
-                .map(f -> House.root().relativize(f) + " has " + House.lines(f).size() + " lines")
+        List<String> tooLong = SourceTree.sources().stream()
+                .filter(f -> SourceTree.lines(f).size() > MAX_LINES)
+                .map(f -> SourceTree.root().relativize(f) + " has " + SourceTree.lines(f).size() + " lines")
                 .toList();
         assertEquals(List.of(), tooLong, "a concept is missing a name in");
     }
@@ -28,11 +28,11 @@ class SizeTest {
     @Test
     void noLineIsLongerThan120Characters() {
         List<String> tooLong = new ArrayList<>();
-        for (Path file : House.sources()) {
-            List<String> lines = House.lines(file);
+        for (Path file : SourceTree.sources()) {
+            List<String> lines = SourceTree.lines(file);
             for (int i = 0; i < lines.size(); i++) {
                 if (lines.get(i).codePointCount(0, lines.get(i).length()) > MAX_COLUMNS) {
-                    tooLong.add(House.root().relativize(file) + ":" + (i + 1));
+                    tooLong.add(SourceTree.root().relativize(file) + ":" + (i + 1));
                 }
             }
         }
@@ -41,8 +41,8 @@ class SizeTest {
 
     @Test
     void typeNamesAreUnique() {
-        Map<String, List<String>> folders = House.sources().stream()
-                .map(House.root()::relativize)
+        Map<String, List<String>> folders = SourceTree.sources().stream()
+                .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.endsWith("package-info.java"))
                 .collect(Collectors.groupingBy(file -> file.getFileName().toString(), TreeMap::new,
                         Collectors.mapping(file -> file.getParent().toString(), Collectors.toList())));
@@ -52,6 +52,6 @@ class SizeTest {
 
     @Test
     void theSourcesAreFound() {
-        assertTrue(House.sources().size() > 50, "only " + House.sources());
+        assertTrue(SourceTree.sources().size() > 50, "only " + SourceTree.sources());
     }
 }

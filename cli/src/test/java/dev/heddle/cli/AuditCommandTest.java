@@ -17,17 +17,17 @@ class AuditCommandTest {
     @TempDir
     private Path folder;
 
-    private static Ran audit(String... more) {
+    private static CliRun audit(String... more) {
         List<String> arguments = new java.util.ArrayList<>(List.of("audit"));
         arguments.addAll(List.of(more));
-        return Ran.toy(arguments.toArray(String[]::new));
+        return CliRun.toy(arguments.toArray(String[]::new));
     }
 
     @Test
     void deterministicTargetPasses() {
-        Ran ran = audit("toy", "--executions", "10", "--json");
-        Map<?, ?> json = ran.json();
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
+        CliRun run = audit("toy", "--executions", "10", "--json");
+        Map<?, ?> json = run.json();
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
         assertEquals("passed", json.get("outcome"));
         assertEquals(10L, json.get("executions"));
         assertTrue((long) json.get("events") > 10);
@@ -36,21 +36,21 @@ class AuditCommandTest {
 
     @Test
     void aScheduleIsReplayed() throws IOException {
-        Ran.toy("fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--out", folder.toString());
+        CliRun.toy("fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--out", folder.toString());
         Path schedule = folder.resolve("toy-greedy-45-7/found.schedule");
-        Ran ran = audit(schedule.toString(), "--executions", "3");
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("all runs are identical: 3 executions"), ran.out());
+        CliRun run = audit(schedule.toString(), "--executions", "3");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        assertTrue(run.out().contains("all runs are identical: 3 executions"), run.out());
         Files.writeString(schedule, Files.readString(schedule).replaceFirst("hello #1", "hello #2"));
         assertEquals(ExitCode.DIVERGED, audit(schedule.toString(), "--executions", "3").exit());
     }
 
     @Test
     void stateThatOutlivesASystemIsNoticed() {
-        Ran ran = audit("toy", "--bug", ToyTargets.FLAKY, "--seed", "4");
-        assertEquals(ExitCode.DIVERGED, ran.exit());
-        assertTrue(ran.out().contains("not the same in a new system for each execution"), ran.out());
-        assertTrue(ran.out().contains("suspects:"), ran.out());
+        CliRun run = audit("toy", "--bug", ToyTargets.FLAKY, "--seed", "4");
+        assertEquals(ExitCode.DIVERGED, run.exit());
+        assertTrue(run.out().contains("not the same in a new system for each execution"), run.out());
+        assertTrue(run.out().contains("suspects:"), run.out());
     }
 
     @Test
@@ -64,16 +64,17 @@ class AuditCommandTest {
 
     @Test
     void theOrderOfAHashSetOfEnumsIsNoticed() {
-        Ran ran = audit("toy", "--bug", ToyTargets.ENUM_SET, "--executions", "2", "--quiet");
-        assertEquals(ExitCode.DIVERGED, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("HashSet of enums"), ran.out());
-        assertTrue(ran.out().lines().reduce((a, b) -> b).orElseThrow().contains("--seed="), ran.out());
+        CliRun run = audit("toy", "--bug", ToyTargets.ENUM_SET, "--executions", "2", "--quiet");
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertTrue(run.out().contains("HashSet of enums"), run.out());
+        assertTrue(run.out().lines().reduce((a, b) -> b).orElseThrow().contains("--seed="), run.out());
     }
 
     @Test
     void uncontrolledBehaviorIsRejected() {
         assertEquals(ExitCode.REJECTED, audit("toy", "--bug", ToyTargets.BLOCKING).exit());
-        Ran recorded = audit("toy", "--bug", ToyTargets.BLOCKING, "--record", folder.resolve("r").toString(), "--json");
+        CliRun recorded =
+                audit("toy", "--bug", ToyTargets.BLOCKING, "--record", folder.resolve("r").toString(), "--json");
         assertEquals(ExitCode.REJECTED, recorded.exit(), recorded.toString());
         assertEquals("rejected", recorded.json().get("outcome"));
     }

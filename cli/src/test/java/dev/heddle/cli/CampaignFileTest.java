@@ -33,7 +33,7 @@ class CampaignFileTest {
     private static Path run(Path out, String name, String... more) {
         List<String> arguments = new ArrayList<>(List.of("fuzz", "toy", "--seed", "1", "--out", out.toString()));
         arguments.addAll(List.of(more));
-        Ran.toy(arguments.toArray(String[]::new));
+        CliRun.toy(arguments.toArray(String[]::new));
         return out.resolve(name);
     }
 
@@ -41,7 +41,7 @@ class CampaignFileTest {
         String mark = "<script type=\"application/json\" id=\"data\">";
         String html = Files.readString(page);
         int from = html.indexOf(mark) + mark.length();
-        return (Map<?, ?>) Ran.json(html.substring(from, html.indexOf("</script>", from)));
+        return (Map<?, ?>) CliRun.json(html.substring(from, html.indexOf("</script>", from)));
     }
 
     @Test
@@ -61,7 +61,7 @@ class CampaignFileTest {
 
     @Test
     void summaryListsOtherViolations() throws IOException {
-        Map<?, ?> summary = (Map<?, ?>) Ran.json(Files.readString(campaign.resolve("summary.json")));
+        Map<?, ?> summary = (Map<?, ?>) CliRun.json(Files.readString(campaign.resolve("summary.json")));
         List<String> met = new ArrayList<>();
         for (Object find : (List<?>) summary.get("violations")) {
             String own = (String) ((Map<?, ?>) find).get("invariant");

@@ -18,14 +18,14 @@ class CanaryTest {
     @TempDir
     private Path out;
 
-    private static Ran heddle(String command, String canary, String... more) {
+    private static CliRun heddle(String command, String canary, String... more) {
         String[] arguments = new String[more.length + 4];
         arguments[0] = command;
         arguments[1] = "dev.heddle.canary." + canary;
         arguments[2] = "--classpath";
         arguments[3] = "target/test-classes";
         System.arraycopy(more, 0, arguments, 4, more.length);
-        return Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
     }
 
     @ParameterizedTest
@@ -36,9 +36,9 @@ class CanaryTest {
         "StaticState, state that outlives an execution"
     })
     void theAuditFailsAndNamesTheSuspect(String canary, String suspect) {
-        Ran ran = heddle("audit", canary, "--executions", "5", "--seed", "1");
-        assertEquals(ExitCode.DIVERGED, ran.exit(), ran.toString());
-        String told = ran.out() + ran.err();
+        CliRun run = heddle("audit", canary, "--executions", "5", "--seed", "1");
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        String told = run.out() + run.err();
         assertTrue(told.contains("deliver"), told);
         assertTrue(told.contains(suspect), told);
     }
@@ -46,34 +46,34 @@ class CanaryTest {
     @ParameterizedTest
     @ValueSource(strings = {"StartsThread", "Waits"})
     void threadsAndWaitingEndTheRunWithTheCulpritsStack(String canary) {
-        Ran ran = heddle("fuzz", canary, "--executions", "20", "--seed", "1", "--out", out.toString());
-        assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("dev.heddle.canary." + canary), ran.toString());
+        CliRun run = heddle("fuzz", canary, "--executions", "20", "--seed", "1", "--out", out.toString());
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertTrue(run.out().contains("dev.heddle.canary." + canary), run.toString());
     }
 
     @Test
     void suggestsADottedNameForANameWithSlashes() {
         String wrong = "com/example/Shop.class";
-        Ran ran = Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", wrong,
+        CliRun run = CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", wrong,
                 "--classpath", "target/test-classes", "--out", out.toString());
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("did you mean com.example.Shop?"), ran.err());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("did you mean com.example.Shop?"), run.err());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Throws", "NoScenario", "Nowhere"})
     void aScenarioThatCannotBeMadeIsBadInput(String canary) {
-        Ran ran = heddle("fuzz", canary, "--executions", "1", "--out", out.toString());
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        assertEquals(1, ran.err().lines().count(), ran.toString());
+        CliRun run = heddle("fuzz", canary, "--executions", "1", "--out", out.toString());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertEquals(1, run.err().lines().count(), run.toString());
     }
 
     @Test
     void theClassPathMustExist() {
-        Ran ran = Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
+        CliRun run = CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
                 "fuzz", "a.B", "--classpath", "nowhere.jar");
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("nowhere.jar"), ran.toString());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("nowhere.jar"), run.toString());
     }
 
     @ParameterizedTest
@@ -93,33 +93,33 @@ class CanaryTest {
     void errorNamesTheScenarioHookThatThrew(String place, boolean running, String message) {
         String[] more =
                 {"--target-option", "in=" + place, "--executions", "50", "--seed", "1", "--out", out.toString()};
-        Ran ran = heddle("fuzz", "Hooked", more);
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        String told = ran.err();
+        CliRun run = heddle("fuzz", "Hooked", more);
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        String told = run.err();
         assertEquals(1, told.lines().count(), told);
-        assertTrue(told.contains(message), ran.toString());
+        assertTrue(told.contains(message), run.toString());
         if (!place.equals("null-props") && !place.equals("system")) {
             assertTrue(told.contains("IllegalStateException: tripped over " + place.replace("stack,", "") + " (at "),
-                    ran.toString());
-            assertTrue(told.contains("dev.heddle.canary.Hooked.trip(Hooked.java:"), ran.toString());
+                    run.toString());
+            assertTrue(told.contains("dev.heddle.canary.Hooked.trip(Hooked.java:"), run.toString());
         }
-        assertEquals(running, told.contains("the schedule so far is " + out), ran.toString());
+        assertEquals(running, told.contains("the schedule so far is " + out), run.toString());
     }
 
     @Test
     void anEndlessRecursionIsFoundAndVerified() {
-        Ran ran = heddle("fuzz", "Hooked", "--target-option", "in=stack", "--executions", "50", "--seed", "1", "--out",
-                out.toString());
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("no-uncaught-exception"), ran.toString());
-        assertTrue(ran.out().contains("verified by strict replay"), ran.toString());
+        CliRun run = heddle("fuzz", "Hooked", "--target-option", "in=stack", "--executions", "50", "--seed", "1",
+                "--out", out.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("no-uncaught-exception"), run.toString());
+        assertTrue(run.out().contains("verified by strict replay"), run.toString());
     }
 
     @Test
     void outOfMemoryInAHandlerEndsTheRun() {
-        Ran ran = heddle("fuzz", "Hooked", "--target-option", "in=memory", "--executions", "50", "--seed", "1", "--out",
-                out.toString());
-        assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains(" ran out of memory"), ran.toString());
+        CliRun run = heddle("fuzz", "Hooked", "--target-option", "in=memory", "--executions", "50", "--seed", "1",
+                "--out", out.toString());
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertTrue(run.out().contains(" ran out of memory"), run.toString());
     }
 }

@@ -21,8 +21,8 @@ class ClusterTargetTest {
     @TempDir
     private Path folder;
 
-    private static Ran heddle(String... arguments) {
-        return Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+    private static CliRun heddle(String... arguments) {
+        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
     }
 
     @Test
@@ -32,8 +32,8 @@ class ClusterTargetTest {
 
         Path recommended = folder.resolve("recommended.schedule");
         Files.writeString(recommended, Files.readString(schedule).replace("\"1s\"", "\"20s\""));
-        Ran ran = heddle("replay", "--lenient", recommended.toString());
-        assertEquals(ExitCode.NOT_REPRODUCED, ran.exit(), ran.toString());
+        CliRun run = heddle("replay", "--lenient", recommended.toString());
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
     /** Defects of Akka and Pekko, see docs/finds.md. */
@@ -41,34 +41,34 @@ class ClusterTargetTest {
     @ValueSource(strings = {"rolling-update", "second-failure", "two-crashes"})
     void defectsOfAkkaCanBeReplayed(String defect) {
         Path schedule = SCHEDULES.resolve(defect + ".schedule");
-        Ran ran = heddle("replay", schedule.toString());
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
+        CliRun run = heddle("replay", schedule.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
     }
 
     @Test
     void namesTheMistakeInTheSettings() throws IOException {
         Path config = folder.resolve("application.conf");
         Files.writeString(config, "akka.cluster.downing-provider-class = com.acme.Missing");
-        Ran unknown = heddle("fuzz", "cluster", "--config", config.toString(), "--out", folder.toString());
+        CliRun unknown = heddle("fuzz", "cluster", "--config", config.toString(), "--out", folder.toString());
         assertEquals(ExitCode.USAGE, unknown.exit(), unknown.toString());
         assertTrue(unknown.err().contains("com.acme.Missing"), unknown.err());
 
         Files.writeString(config, "akka.cluster.split-brain-resolver.stable-after = 1s");
-        Ran off = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun off = heddle("fuzz", "cluster", "--config", config.toString());
         assertTrue(off.err().contains("the split-brain resolver is off"), off.err());
 
         Files.writeString(config, """
                 akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
                 akka.cluster.split-brain-resolver.stable-afer = 1s
                 """);
-        Ran misspelt = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun misspelt = heddle("fuzz", "cluster", "--config", config.toString());
         assertTrue(misspelt.err().contains("no setting 'stable-afer'; did you mean stable-after?"), misspelt.err());
 
         Files.writeString(config, """
                 akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
                 akka.cluster.split-brain-resolver.active-strategy = keep-majorty
                 """);
-        Ran strategy = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun strategy = heddle("fuzz", "cluster", "--config", config.toString());
         assertTrue(strategy.err().contains("no strategy 'keep-majorty'; did you mean keep-majority?"), strategy.err());
     }
 
@@ -76,14 +76,14 @@ class ClusterTargetTest {
     void refusesAFileWithoutACluster() throws IOException {
         Path config = folder.resolve("application.conf");
         Files.writeString(config, "http.port = 8080");
-        Ran ran = heddle("fuzz", "cluster", "--config", config.toString());
-        assertEquals(ExitCode.USAGE, ran.exit());
-        assertTrue(ran.err().contains("has no settings of a cluster"), ran.err());
-        Ran missing = heddle("fuzz", "cluster", "--config", "missing.conf");
+        CliRun run = heddle("fuzz", "cluster", "--config", config.toString());
+        assertEquals(ExitCode.USAGE, run.exit());
+        assertTrue(run.err().contains("has no settings of a cluster"), run.err());
+        CliRun missing = heddle("fuzz", "cluster", "--config", "missing.conf");
         assertTrue(missing.err().contains("cannot read missing.conf: no such file"), missing.err());
-        Ran ofRaft = heddle("fuzz", "raft", "--config", config.toString());
+        CliRun ofRaft = heddle("fuzz", "raft", "--config", config.toString());
         assertTrue(ofRaft.err().contains("--config is for the target 'cluster'"), ofRaft.err());
-        Ran asynchronous = heddle("fuzz", "cluster", "--timing", "asynchronous");
+        CliRun asynchronous = heddle("fuzz", "cluster", "--timing", "asynchronous");
         assertTrue(asynchronous.err().contains("which needs simulated time"), asynchronous.err());
     }
 }

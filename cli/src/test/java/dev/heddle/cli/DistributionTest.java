@@ -23,19 +23,19 @@ class DistributionTest {
     @TempDir
     private Path out;
 
-    private static Ran heddle(String... arguments) {
-        return Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+    private static CliRun heddle(String... arguments) {
+        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
     }
 
     @Test
     void twoLeadersInOneTermAreFoundSavedVerifiedAndReplayed() throws IOException {
-        Ran found = heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--json");
+        CliRun found = heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--json");
         assertEquals(ExitCode.VIOLATION, found.exit(), found.toString());
         assertEquals("election-safety", ((Map<?, ?>) found.json().get("violation")).get("invariant"));
         assertEquals(true, ((Map<?, ?>) found.json().get("found")).get("verified"));
         Path schedule = out.resolve("raft-raft-45-7/found.schedule");
         assertEquals(ExitCode.VIOLATION, heddle("replay", schedule.toString(), "--times", "20").exit());
-        Ran repaired = heddle("replay", schedule.toString(), "--bug", "none", "--lenient");
+        CliRun repaired = heddle("replay", schedule.toString(), "--bug", "none", "--lenient");
         assertEquals(ExitCode.NOT_REPRODUCED, repaired.exit(), repaired.toString());
 
         heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--jobs", "1",
@@ -45,33 +45,33 @@ class DistributionTest {
 
     @Test
     void theRaftWithoutBugsPasses() {
-        Ran ran = heddle("fuzz", "raft", "--executions", "200", "--seed", "1", "--out", out.toString());
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
+        CliRun run = heddle("fuzz", "raft", "--executions", "200", "--seed", "1", "--out", out.toString());
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
     }
 
     @Test
     void theRaftPassesTheAudit() {
-        Ran ran = heddle("audit", "raft", "--executions", "5", "--seed", "1");
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
+        CliRun run = heddle("audit", "raft", "--executions", "5", "--seed", "1");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
     }
 
     @Test
     void repeatedBugIsAcceptedAndUnknownNamesAreRejected() {
-        Ran ran = heddle("fuzz", "raft", "--bug", "raft-45", "--bug", "raft-45", "--executions", "1", "--out",
+        CliRun run = heddle("fuzz", "raft", "--bug", "raft-45", "--bug", "raft-45", "--executions", "1", "--out",
                 out.toString());
-        assertTrue(ran.out().contains("raft with raft-45"), ran.toString());
+        assertTrue(run.out().contains("raft with raft-45"), run.toString());
         assertEquals(ExitCode.USAGE, heddle("fuzz", "raft", "--bug", "raft-54").exit());
         assertEquals(ExitCode.USAGE, heddle("fuzz", "raft", "--target-option", "no-such-option").exit());
     }
 
     @Test
     void userScenarioIsLoadedAndItsFindMinimized() {
-        Ran found = heddle("fuzz", PING_PONG, "--classpath", CLASSES.toString(), "--bug", "pong-eager", "--seed", "7",
-                "--out", out.toString());
+        CliRun found = heddle("fuzz", PING_PONG, "--classpath", CLASSES.toString(), "--bug", "pong-eager", "--seed",
+                "7", "--out", out.toString());
         Path schedule = out.resolve(PING_PONG + "-pong-eager-7/minimized.schedule");
         assertEquals(ExitCode.VIOLATION, found.exit(), found.toString());
         assertTrue(found.out().endsWith(schedule + " --classpath " + CLASSES + "\n"), found.out());
-        Ran replay = heddle("replay", schedule.toString());
+        CliRun replay = heddle("replay", schedule.toString());
         assertEquals(ExitCode.USAGE, replay.exit());
         assertTrue(replay.err().contains("is a class name: say where it is with --classpath"), replay.err());
     }
@@ -82,27 +82,27 @@ class DistributionTest {
         for (Map.Entry<String, String> refused : Map.of(
                 "dev.heddle.examples.pingpong.PingPongScenari", "did you mean " + PING_PONG,
                 "dev.heddle.examples.pingpong.Pong", "has no scenario").entrySet()) {
-            Ran ran = heddle("fuzz", refused.getKey(), "--classpath", classPath);
-            assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-            assertTrue(ran.err().contains(refused.getValue()), ran.err());
-            assertEquals(1, ran.err().lines().count(), ran.err());
+            CliRun run = heddle("fuzz", refused.getKey(), "--classpath", classPath);
+            assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+            assertTrue(run.err().contains(refused.getValue()), run.err());
+            assertEquals(1, run.err().lines().count(), run.err());
         }
     }
 
     @Test
     void userAkkaWithMissingDependenciesIsRejectedWithAFix() {
         String classPath = CLASSES + ":../aspects/target/oldest-akka/akka-actor_2.12-2.6.0.jar";
-        Ran ran = heddle("fuzz", PING_PONG, "--classpath", classPath, "--out", out.toString());
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("collects all jars that Akka needs"), ran.err());
-        assertEquals(1, ran.err().lines().count(), ran.err());
+        CliRun run = heddle("fuzz", PING_PONG, "--classpath", classPath, "--out", out.toString());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("collects all jars that Akka needs"), run.err());
+        assertEquals(1, run.err().lines().count(), run.err());
     }
 
     @Test
     void theListNamesTheSeededBugs() {
-        Ran ran = heddle("list");
+        CliRun run = heddle("list");
         for (String bug : List.of("raft-45", "raft-46", "raft-56")) {
-            assertTrue(ran.out().contains("  bug " + bug + ": "), ran.out());
+            assertTrue(run.out().contains("  bug " + bug + ": "), run.out());
         }
     }
 }

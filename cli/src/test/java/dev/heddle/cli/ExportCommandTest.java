@@ -32,8 +32,8 @@ class ExportCommandTest {
                 "violation: no-loss in Till", "", "boot till", ""));
     }
 
-    private Ran export(Path file, String... more) {
-        return Ran.toy(Stream.concat(Stream.of("export", file.toString(), "--junit", "--corpus", corpus.toString()),
+    private CliRun export(Path file, String... more) {
+        return CliRun.toy(Stream.concat(Stream.of("export", file.toString(), "--junit", "--corpus", corpus.toString()),
                 Stream.of(more)).toArray(String[]::new));
     }
 
@@ -45,8 +45,8 @@ class ExportCommandTest {
 
     @Test
     void theScheduleIsKeptAndTheClassPrinted() throws IOException {
-        Ran ran = export(schedule);
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
+        CliRun run = export(schedule);
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
         assertEquals(List.of("Till-no-loss.schedule"), kept());
         assertEquals(Files.readString(schedule), Files.readString(corpus.resolve("Till-no-loss.schedule")));
         assertEquals(String.join("\n",
@@ -60,7 +60,7 @@ class ExportCommandTest {
                 "    @HeddleTest(value = Shop.Till.class, corpus = \"" + corpus + "\")",
                 "    void holds() {}",
                 "}",
-                ""), ran.out());
+                ""), run.out());
     }
 
     @Test
@@ -77,18 +77,18 @@ class ExportCommandTest {
     void honorsCustomNameAndOutputPath() throws IOException {
         Path sources = folder.resolve("sources");
         Path own = schedule("twice.schedule", "com.example.Till", "udp");
-        Ran ran = export(own, "--out", sources.toString());
+        CliRun run = export(own, "--out", sources.toString());
         Path written = sources.resolve("com/example/TillTest.java");
         assertEquals(List.of("twice.schedule"), kept());
-        assertTrue(ran.out().contains("replayed by " + written), ran.out());
+        assertTrue(run.out().contains("replayed by " + written), run.out());
         String source = Files.readString(written);
         assertTrue(source.startsWith("package com.example;\n\n"
                 + "import dev.heddle.junit.HeddleTest;\nimport dev.heddle.harness.schedule.NetworkKind;\n"), source);
         assertTrue(source.contains("@HeddleTest(value = Till.class, network = NetworkKind.UDP, corpus = "), source);
 
         Files.writeString(written, source + "// mine\n");
-        ran = export(own, "--out", sources.toString());
-        assertTrue(ran.out().contains("replayed by " + written), ran.out());
+        run = export(own, "--out", sources.toString());
+        assertTrue(run.out().contains("replayed by " + written), run.out());
         assertTrue(Files.readString(written).endsWith("// mine\n"));
         Files.writeString(written, "class Mine {}");
         assertEquals(ExitCode.USAGE, export(own, "--out", sources.toString()).exit());
@@ -96,20 +96,20 @@ class ExportCommandTest {
 
     @Test
     void jsonIsOneObject() {
-        Ran ran = export(schedule, "--json");
-        assertEquals("exported", ran.json().get("outcome"));
-        assertEquals(corpus.resolve("Till-no-loss.schedule").toString(), ran.json().get("schedule"));
-        assertTrue(ran.json().containsKey("test"));
-        assertTrue(ran.json().get("source").toString().contains("@HeddleTest("), ran.out());
+        CliRun run = export(schedule, "--json");
+        assertEquals("exported", run.json().get("outcome"));
+        assertEquals(corpus.resolve("Till-no-loss.schedule").toString(), run.json().get("schedule"));
+        assertTrue(run.json().containsKey("test"));
+        assertTrue(run.json().get("source").toString().contains("@HeddleTest("), run.out());
     }
 
     @Test
     void invalidExportsAreRejected() throws IOException {
-        assertEquals(ExitCode.USAGE, Ran.toy("export", schedule.toString()).exit());
-        Ran misplaced = Ran.toy("export", schedule.toString(), "--mermaid", "--out", "x.md");
+        assertEquals(ExitCode.USAGE, CliRun.toy("export", schedule.toString()).exit());
+        CliRun misplaced = CliRun.toy("export", schedule.toString(), "--mermaid", "--out", "x.md");
         assertEquals(ExitCode.USAGE, misplaced.exit());
         assertTrue(misplaced.err().contains("write to a file with --output"), misplaced.err());
-        Ran bundled = export(schedule("raft.schedule", "raft", "fifo"));
+        CliRun bundled = export(schedule("raft.schedule", "raft", "fifo"));
         assertEquals(ExitCode.USAGE, bundled.exit());
         assertTrue(bundled.err().contains("bundled target 'raft'"), bundled.err());
         assertEquals(ExitCode.USAGE, export(folder.resolve("absent")).exit());

@@ -24,27 +24,27 @@ class FuzzCommandTest {
     @TempDir
     private Path out;
 
-    private Ran fuzz(String... more) {
+    private CliRun fuzz(String... more) {
         List<String> arguments = new java.util.ArrayList<>(List.of("fuzz", "toy", "--out", out.toString()));
         arguments.addAll(List.of(more));
-        return Ran.toy(arguments.toArray(String[]::new));
+        return CliRun.toy(arguments.toArray(String[]::new));
     }
 
-    private String found(String run) throws IOException {
-        return Files.readString(out.resolve(run).resolve("found.schedule"));
+    private String found(String folder) throws IOException {
+        return Files.readString(out.resolve(folder).resolve("found.schedule"));
     }
 
     @Test
     void aViolationIsSavedVerifiedAndReported() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7");
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7");
         Path schedule = out.resolve("toy-greedy-45-7/found.schedule");
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        assertTrue(ran.out().startsWith("seed 7: toy with greedy-45\n"), ran.out());
-        assertTrue(ran.out().contains("fair-share violated by "), ran.out());
-        assertTrue(ran.out().contains("verified by strict replay in a fresh JVM"), ran.out());
-        assertTrue(ran.out().contains("\nminimized to "), ran.out());
-        assertTrue(ran.out().endsWith(" replay " + schedule.resolveSibling("minimized.schedule") + "\n"), ran.out());
-        assertEquals("", ran.err());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().startsWith("seed 7: toy with greedy-45\n"), run.out());
+        assertTrue(run.out().contains("fair-share violated by "), run.out());
+        assertTrue(run.out().contains("verified by strict replay in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.out().endsWith(" replay " + schedule.resolveSibling("minimized.schedule") + "\n"), run.out());
+        assertEquals("", run.err());
         assertTrue(found("toy-greedy-45-7").startsWith("heddle-schedule 1\ntarget: toy\nnodes: 4\n"));
         try (Stream<Path> files = Files.list(schedule.getParent())) {
             assertEquals(
@@ -60,13 +60,13 @@ class FuzzCommandTest {
         fuzz("--bug", ToyTargets.GREEDY, "--seed", "8", "--no-minimize", "--target-option", "polite=barely");
         assertTrue(found("toy-greedy-45-8").contains("\ntarget-options: polite=barely\n"), found("toy-greedy-45-8"));
         Path schedule = out.resolve("toy-greedy-45-7/found.schedule");
-        assertEquals(ExitCode.NOT_REPRODUCED, Ran.toy("replay", schedule.toString(), "--bug", "none").exit());
+        assertEquals(ExitCode.NOT_REPRODUCED, CliRun.toy("replay", schedule.toString(), "--bug", "none").exit());
     }
 
     @Test
     void coverageIsCountedOnRequest() {
-        Ran ran = fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage");
-        assertTrue(ran.out().contains("\ncoverage: "), ran.out());
+        CliRun run = fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage");
+        assertTrue(run.out().contains("\ncoverage: "), run.out());
         Map<?, ?> json =
                 fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage", "--json", "--jobs", "3")
                 .json();
@@ -86,13 +86,13 @@ class FuzzCommandTest {
 
     @Test
     void jsonIsOneObjectAndTheSummaryIsTheSame() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--json");
-        Map<?, ?> json = ran.json();
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--json");
+        Map<?, ?> json = run.json();
         Map<?, ?> found = (Map<?, ?>) json.get("found");
         Map<?, ?> minimized = (Map<?, ?>) json.get("minimized");
         Path schedule = out.resolve("toy-greedy-45-7/found.schedule");
         assertAll(
-                () -> assertEquals(ExitCode.VIOLATION, ran.exit()),
+                () -> assertEquals(ExitCode.VIOLATION, run.exit()),
                 () -> assertEquals("violation", json.get("outcome")),
                 () -> assertEquals("toy", json.get("target")),
                 () -> assertEquals(List.of("greedy-45"), json.get("bugs")),
@@ -113,7 +113,7 @@ class FuzzCommandTest {
                 () -> assertTrue((long) minimized.get("nodes") >= 2),
                 () -> assertEquals(schedule.resolveSibling("report.html").toString(), json.get("report")),
                 () -> assertEquals(List.of(), json.get("violations")),
-                () -> assertEquals(json, Ran.json(Files.readString(schedule.resolveSibling("summary.json")))));
+                () -> assertEquals(json, CliRun.json(Files.readString(schedule.resolveSibling("summary.json")))));
     }
 
     @Test
@@ -130,17 +130,17 @@ class FuzzCommandTest {
 
     @Test
     void originalFindIsReplayedIfMinimizationIsOff() {
-        Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize");
-        assertTrue(ran.out().endsWith("found.schedule\n"), ran.out());
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize");
+        assertTrue(run.out().endsWith("found.schedule\n"), run.out());
         assertFalse(Files.exists(out.resolve("toy-greedy-45-7/minimized.schedule")));
         assertNull(fuzz("--bug", ToyTargets.GREEDY, "--no-minimize", "--json").json().get("minimized"));
     }
 
     @Test
     void withoutAViolationItPassesAndNamesItsSeed() {
-        Ran ran = fuzz("--executions", "50");
-        assertEquals(ExitCode.OK, ran.exit());
-        assertTrue(ran.out().matches("(?s)seed [0-9]+: toy\nno violation: 50 executions in .*"), ran.out());
+        CliRun run = fuzz("--executions", "50");
+        assertEquals(ExitCode.OK, run.exit());
+        assertTrue(run.out().matches("(?s)seed [0-9]+: toy\nno violation: 50 executions in .*"), run.out());
         Map<?, ?> json = fuzz("--executions", "50", "--json").json();
         assertEquals("passed", json.get("outcome"));
         assertEquals(50L, json.get("executions"));
@@ -151,9 +151,9 @@ class FuzzCommandTest {
     @Test
     void campaignWithoutFindsLeavesNoFiles() {
         Path none = out.resolve("not/there/yet");
-        assertEquals(ExitCode.OK, Ran.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
+        assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
         assertFalse(Files.exists(out.resolve("not")));
-        Ran covered = Ran.toy(
+        CliRun covered = CliRun.toy(
                 "fuzz", "toy", "--executions", "5", "--seed", "3", "--coverage", "--out", none.toString());
         assertEquals(ExitCode.OK, covered.exit());
         assertTrue(Files.exists(none.resolve("toy-none-3/summary.json")));
@@ -161,10 +161,10 @@ class FuzzCommandTest {
 
     @Test
     void timeBudgetEndsTheCampaign() {
-        Ran ran = fuzz("--time", "200ms", "--quiet");
-        assertEquals(ExitCode.OK, ran.exit());
-        assertTrue(ran.out().matches("seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?not checked: .*\n"),
-                ran.out());
+        CliRun run = fuzz("--time", "200ms", "--quiet");
+        assertEquals(ExitCode.OK, run.exit());
+        assertTrue(run.out().matches("seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?not checked: .*\n"),
+                run.out());
     }
 
     @Test
@@ -191,25 +191,26 @@ class FuzzCommandTest {
     void keepGoingMinimizesEachDistinctViolation() throws IOException {
         String[] options = {"--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--keep-going", "--executions",
             "200", "--seed", "1"};
-        Ran ran = fuzz(options);
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        Path run = out.resolve("toy-greedy-45+tired-47-1");
-        assertTrue(ran.out().contains("\nminimized to "), ran.out());
-        assertTrue(ran.out().contains("\nfound-2.schedule minimized to "), ran.out());
-        assertTrue(ran.out().endsWith(" replay " + run.resolve("minimized.schedule") + "\n"), ran.out());
-        String page = Files.readString(run.resolve("campaign.html"));
+        CliRun run = fuzz(options);
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        Path folder = out.resolve("toy-greedy-45+tired-47-1");
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.out().contains("\nfound-2.schedule minimized to "), run.out());
+        assertTrue(run.out().endsWith(" replay " + folder.resolve("minimized.schedule") + "\n"), run.out());
+        String page = Files.readString(folder.resolve("campaign.html"));
         for (String number : List.of("", "-2")) {
-            Schedule small = ScheduleFile.read(run.resolve("minimized" + number + ".schedule").toString()).schedule();
-            Schedule found = ScheduleFile.read(run.resolve("found" + number + ".schedule").toString()).schedule();
+            Schedule small =
+                    ScheduleFile.read(folder.resolve("minimized" + number + ".schedule").toString()).schedule();
+            Schedule found = ScheduleFile.read(folder.resolve("found" + number + ".schedule").toString()).schedule();
             String invariant = found.header().violation().split(" ")[0];
             assertEquals(invariant, small.header().violation().split(" ")[0]);
             assertTrue(small.deliveries() < found.deliveries(), small.length() + " of " + found.length());
-            assertTrue(Files.readString(run.resolve("minimized" + number + ".trace"))
+            assertTrue(Files.readString(folder.resolve("minimized" + number + ".trace"))
                     .contains("# " + invariant + " is violated: "));
             assertTrue(page.contains("<br>minimized: " + small.length() + ", <a href=\"minimized" + number
                     + ".schedule\"><code>minimized" + number + ".schedule</code></a>"), page);
         }
-        assertTrue(Files.readString(run.resolve("found-2.html")).contains("\"name\":\"minimized\""));
+        assertTrue(Files.readString(folder.resolve("found-2.html")).contains("\"name\":\"minimized\""));
 
         Map<?, ?> json = fuzz(Stream.concat(Stream.of(options), Stream.of("--json")).toArray(String[]::new)).json();
         List<?> violations = (List<?>) json.get("violations");
@@ -241,15 +242,15 @@ class FuzzCommandTest {
 
     @Test
     void aScheduleRecordsTheSelectedInvariants() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--seed", "7", "--invariant", "sane",
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--seed", "7", "--invariant", "sane",
                 "--check-every", "2", "--no-minimize");
-        assertTrue(ran.out().endsWith("found.schedule\n"), ran.out());
-        String run = "toy-greedy-45+tired-47-7";
-        assertTrue(found(run).contains("\ninvariants: sane\ncheck-every: 2\nviolation: sane\n"), found(run));
-        Path schedule = out.resolve(run).resolve("found.schedule");
-        assertEquals(ExitCode.VIOLATION, Ran.toy("replay", schedule.toString()).exit());
+        assertTrue(run.out().endsWith("found.schedule\n"), run.out());
+        String folder = "toy-greedy-45+tired-47-7";
+        assertTrue(found(folder).contains("\ninvariants: sane\ncheck-every: 2\nviolation: sane\n"), found(folder));
+        Path schedule = out.resolve(folder).resolve("found.schedule");
+        assertEquals(ExitCode.VIOLATION, CliRun.toy("replay", schedule.toString()).exit());
         assertEquals(ExitCode.NOT_REPRODUCED,
-                Ran.toy("replay", schedule.toString(), "--invariant", "fair-share").exit());
+                CliRun.toy("replay", schedule.toString(), "--invariant", "fair-share").exit());
     }
 
     @Test
@@ -268,8 +269,8 @@ class FuzzCommandTest {
 
     @Test
     void vacuousChecksAreReported() {
-        Ran ran = fuzz("--executions", "20", "--commands", "0");
-        assertTrue(ran.out().contains("\nnot checked: clients issued no commands"), ran.out());
+        CliRun run = fuzz("--executions", "20", "--commands", "0");
+        assertTrue(run.out().contains("\nnot checked: clients issued no commands"), run.out());
         Map<?, ?> json = fuzz("--executions", "20", "--json").json();
         String first = (String) ((List<?>) json.get("unchecked")).get(0);
         assertTrue(first.matches("none of [0-9,]+ commands was answered"), first);
@@ -277,18 +278,18 @@ class FuzzCommandTest {
 
     @Test
     void aFindThatDoesNotReplayIsKeptAsUnverified() {
-        Ran ran = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3", "--json");
-        Map<?, ?> json = ran.json();
+        CliRun run = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3", "--json");
+        Map<?, ?> json = run.json();
         Map<?, ?> found = (Map<?, ?>) json.get("found");
         Path schedule = out.resolve("toy-flaky-3/unverified.schedule");
-        assertEquals(ExitCode.DIVERGED, ran.exit());
+        assertEquals(ExitCode.DIVERGED, run.exit());
         assertEquals("error", json.get("outcome"));
         assertEquals(11L, json.get("exit"));
         assertEquals(schedule.toString(), found.get("schedule"));
         assertEquals(false, found.get("verified"));
         assertTrue(Files.exists(schedule));
         assertFalse(Files.exists(schedule.resolveSibling("found.schedule")));
-        Ran forPeople = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3");
+        CliRun forPeople = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3");
         assertTrue(forPeople.out().contains("possible causes"), forPeople.out());
         assertTrue(forPeople.out().contains("-2/unverified.schedule: diverged"), forPeople.out());
         assertFalse(forPeople.out().contains("found.schedule"), forPeople.out());
@@ -304,55 +305,55 @@ class FuzzCommandTest {
         }
     }
 
-    private Ran verifiedBy(String mainClass) {
-        return Ran.with(ToyMain.catalog(), new FreshJvm(mainClass), "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed",
-                "7", "--json", "--out", out.toString());
+    private CliRun verifiedBy(String mainClass) {
+        return CliRun.with(ToyMain.catalog(), new FreshJvm(mainClass), "fuzz", "toy", "--bug", ToyTargets.GREEDY,
+                "--seed", "7", "--json", "--out", out.toString());
     }
 
     @Test
     void freshJvmFailureIsNotBlamedOnTheTarget() {
-        Ran ran = verifiedBy("no.such.Main");
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("could not be verified in a fresh JVM: it ended with exit code 1: "), ran.err());
-        assertNull(((Map<?, ?>) ran.json().get("found")).get("verified"));
+        CliRun run = verifiedBy("no.such.Main");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.err().contains("could not be verified in a fresh JVM: it ended with exit code 1: "), run.err());
+        assertNull(((Map<?, ?>) run.json().get("found")).get("verified"));
         assertTrue(Files.exists(out.resolve("toy-greedy-45-7/found.schedule")));
     }
 
     @Test
     void uncontrolledBehaviorInAFreshJvmIsRejected() {
-        Ran ran = verifiedBy(Rejecting.class.getName());
-        assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
-        assertEquals("rejected", ran.json().get("outcome"));
-        assertEquals("in a fresh JVM: it was replay", ((Map<?, ?>) ran.json().get("rejected")).get("what"));
-        assertEquals(false, ((Map<?, ?>) ran.json().get("found")).get("verified"));
+        CliRun run = verifiedBy(Rejecting.class.getName());
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals("rejected", run.json().get("outcome"));
+        assertEquals("in a fresh JVM: it was replay", ((Map<?, ?>) run.json().get("rejected")).get("what"));
+        assertEquals(false, ((Map<?, ?>) run.json().get("found")).get("verified"));
         assertTrue(Files.exists(out.resolve("toy-greedy-45-7/unverified.schedule")));
     }
 
     @Test
     void outOfMemoryKeepsEarlierFindsAndReportsTheSeed() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.EXHAUSTING, "--keep-going", "--jobs", "1",
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.EXHAUSTING, "--keep-going", "--jobs", "1",
                 "--json");
-        Map<?, ?> json = ran.json();
+        Map<?, ?> json = run.json();
         String message = (String) json.get("message");
         String seed = String.valueOf(json.get("seed"));
-        assertEquals(ExitCode.INTERNAL, ran.exit(), ran.toString());
+        assertEquals(ExitCode.INTERNAL, run.exit(), run.toString());
         assertTrue(message.contains("no memory today"), message);
         assertTrue(message.endsWith(" --seed=" + seed), message);
-        assertTrue(ran.err().startsWith("seed " + seed + ": toy with greedy-45, exhausting\n"), ran.err());
+        assertTrue(run.err().startsWith("seed " + seed + ": toy with greedy-45, exhausting\n"), run.err());
         assertTrue(found("toy-greedy-45+exhausting-" + seed).contains("violation: fair-share"));
         Files.delete(Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1")));
     }
 
     @Test
     void uncontrolledBehaviorIsRejectedWithAStackTrace() {
-        Ran ran = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3");
-        assertEquals(ExitCode.REJECTED, ran.exit());
-        assertTrue(ran.out().contains("waited for a lock"), ran.out());
-        assertTrue(ran.out().contains("IllegalStateException: waited here"), ran.out());
-        assertTrue(ran.out().contains("  at dev.heddle.cli.ToyTargets"), ran.out());
+        CliRun run = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3");
+        assertEquals(ExitCode.REJECTED, run.exit());
+        assertTrue(run.out().contains("waited for a lock"), run.out());
+        assertTrue(run.out().contains("IllegalStateException: waited here"), run.out());
+        assertTrue(run.out().contains("  at dev.heddle.cli.ToyTargets"), run.out());
         Path schedule = out.resolve("toy-blocking-3/found.schedule");
         assertTrue(Files.exists(schedule));
-        assertTrue(ran.out().endsWith("\nreplay it with\n./heddle replay " + schedule + "\n"), ran.out());
+        assertTrue(run.out().endsWith("\nreplay it with\n./heddle replay " + schedule + "\n"), run.out());
         Map<?, ?> json = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3", "--json").json();
         assertEquals("rejected", json.get("outcome"));
         assertEquals("do not wait", ((Map<?, ?>) json.get("rejected")).get("remedy"));
@@ -360,15 +361,15 @@ class FuzzCommandTest {
 
     @Test
     void aTargetThatCannotBeOpenedIsAnInternalErrorWithItsStackInAFile() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.BROKEN, "--json");
-        String message = (String) ran.json().get("message");
-        assertEquals(ExitCode.INTERNAL, ran.exit());
+        CliRun run = fuzz("--bug", ToyTargets.BROKEN, "--json");
+        String message = (String) run.json().get("message");
+        assertEquals(ExitCode.INTERNAL, run.exit());
         assertTrue(message.contains("no system today"), message);
         assertTrue(message.contains("please report it"), message);
         Path log = Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1"));
         assertTrue(Files.readString(log).contains("UnsupportedOperationException"));
         Files.delete(log);
-        Ran debugging = fuzz("--bug", ToyTargets.BROKEN, "--debug");
+        CliRun debugging = fuzz("--bug", ToyTargets.BROKEN, "--debug");
         assertTrue(debugging.err().contains("\tat dev.heddle.cli.ToyTargets"), debugging.err());
     }
 
@@ -392,25 +393,25 @@ class FuzzCommandTest {
 
     @Test
     void minimizationFailureDoesNotEndTheCampaign() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.STUBBORN, "--seed", "7", "--keep-going", "--executions", "20");
-        Path run = out.resolve("toy-stubborn-7");
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("heddle: " + run.resolve("found.schedule") + " could not be minimized: "),
-                ran.err());
-        assertTrue(ran.err().contains("no system today"), ran.err());
-        assertTrue(Files.exists(run.resolve("summary.json")));
-        assertTrue(Files.exists(run.resolve("campaign.html")));
-        assertTrue(Files.exists(run.resolve("report.html")));
+        CliRun run = fuzz("--bug", ToyTargets.STUBBORN, "--seed", "7", "--keep-going", "--executions", "20");
+        Path folder = out.resolve("toy-stubborn-7");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.err().contains("heddle: " + folder.resolve("found.schedule") + " could not be minimized: "),
+                run.err());
+        assertTrue(run.err().contains("no system today"), run.err());
+        assertTrue(Files.exists(folder.resolve("summary.json")));
+        assertTrue(Files.exists(folder.resolve("campaign.html")));
+        assertTrue(Files.exists(folder.resolve("report.html")));
     }
 
     @Test
     void findIsMinimizedEvenIfItCannotBeExplained() throws IOException {
-        Ran ran = fuzz("--bug", ToyTargets.ODD_ONE_OUT, "--seed", "7");
-        Path run = out.resolve("toy-odd-one-out-7");
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("\nminimized to "), ran.out());
-        assertTrue(ran.err().contains("heddle: minimized.trace could not be generated: "), ran.err());
-        assertTrue(Files.exists(run.resolve("minimized.schedule")));
-        assertTrue(Files.exists(run.resolve("summary.json")));
+        CliRun run = fuzz("--bug", ToyTargets.ODD_ONE_OUT, "--seed", "7");
+        Path folder = out.resolve("toy-odd-one-out-7");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.err().contains("heddle: minimized.trace could not be generated: "), run.err());
+        assertTrue(Files.exists(folder.resolve("minimized.schedule")));
+        assertTrue(Files.exists(folder.resolve("summary.json")));
     }
 }

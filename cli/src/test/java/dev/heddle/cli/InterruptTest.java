@@ -39,7 +39,7 @@ class InterruptTest {
         waitForTheFirstDelivery(process);
         process.destroy();
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-        Map<?, ?> json = (Map<?, ?>) Ran.json(Files.readString(stdout));
+        Map<?, ?> json = (Map<?, ?>) CliRun.json(Files.readString(stdout));
         assertEquals(ExitCode.INTERRUPTED, process.exitValue());
         assertEquals("interrupted", json.get("outcome"));
         assertTrue(Files.notExists(out.resolve("toy-slow-9")), "nothing was found");
@@ -53,7 +53,7 @@ class InterruptTest {
         process.destroy();
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
         assertEquals(ExitCode.INTERRUPTED, process.exitValue());
-        assertEquals("interrupted", ((Map<?, ?>) Ran.json(Files.readString(stdout))).get("outcome"));
+        assertEquals("interrupted", ((Map<?, ?>) CliRun.json(Files.readString(stdout))).get("outcome"));
         try (Stream<Path> left = Files.list(temporary)) {
             assertEquals(List.of(), left.toList());
         }

@@ -25,17 +25,17 @@ class LeftBehindTest {
 
     @Test
     void shutdownHooksThreadsStreamsAndPropertiesHaveNoEffect() throws IOException {
-        FreshJvm.Result ran = fuzz("LeavesBehind");
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        Map<?, ?> found = (Map<?, ?>) ((Map<?, ?>) Ran.json(ran.out())).get("found");
-        assertEquals(true, found.get("verified"), ran.toString());
+        FreshJvm.Result run = fuzz("LeavesBehind");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        Map<?, ?> found = (Map<?, ?>) ((Map<?, ?>) CliRun.json(run.out())).get("found");
+        assertEquals(true, found.get("verified"), run.toString());
     }
 
     @Test
     void unadvisedExitIsRejectedWithItsLocation() throws IOException {
-        FreshJvm.Result ran = fuzz("ExitsUnseen");
-        assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
-        assertEquals("rejected", ((Map<?, ?>) Ran.json(ran.out())).get("outcome"));
-        assertTrue(ran.err().contains("dev.heddle.canary.ExitsUnseen.exits(ExitsUnseen.java:"), ran.toString());
+        FreshJvm.Result run = fuzz("ExitsUnseen");
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals("rejected", ((Map<?, ?>) CliRun.json(run.out())).get("outcome"));
+        assertTrue(run.err().contains("dev.heddle.canary.ExitsUnseen.exits(ExitsUnseen.java:"), run.toString());
     }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class ListCommandTest {
     @Test
     void listsTheAvailableChoices() {
-        Ran ran = Ran.toy("list");
-        assertEquals(ExitCode.OK, ran.exit());
+        CliRun run = CliRun.toy("list");
+        assertEquals(ExitCode.OK, run.exit());
         for (String line : List.of(
                 "target toy",
                 "  bug greedy-45: a node takes a second greeting before any other node has one"
@@ -32,9 +32,9 @@ class ListCommandTest {
                 "  faults on udp: drop",
                 "faults: crash, recover, partition, sever, reset, drop, duplicate, exception, storage, skew,"
                         + " corrupt, service, delay, pause, shutdown, slow-service, outage, scale-out")) {
-            assertTrue(ran.out().lines().anyMatch(line::equals), line + " is missing in " + ran.out());
+            assertTrue(run.out().lines().anyMatch(line::equals), line + " is missing in " + run.out());
         }
-        assertTrue(ran.out().contains("\nstrategy random: "), ran.out());
+        assertTrue(run.out().contains("\nstrategy random: "), run.out());
     }
 
     @Test
@@ -61,16 +61,16 @@ class ListCommandTest {
             }
         };
         Catalog catalog = new Catalog(Map.of("picky", () -> picky));
-        Ran ran = Ran.with(catalog, ToyMain.freshJvm(), "list");
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("\n  udp: refused (needs order)\n"), ran.out());
-        Map<?, ?> json = Ran.with(catalog, ToyMain.freshJvm(), "list", "--json").json();
+        CliRun run = CliRun.with(catalog, ToyMain.freshJvm(), "list");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        assertTrue(run.out().contains("\n  udp: refused (needs order)\n"), run.out());
+        Map<?, ?> json = CliRun.with(catalog, ToyMain.freshJvm(), "list", "--json").json();
         assertEquals("needs order", ((Map<?, ?>) ((List<?>) json.get("targets")).get(0)).get("udpRefused"));
     }
 
     @Test
     void listsAsJson() {
-        Map<?, ?> json = Ran.toy("list", "toy", "--json").json();
+        Map<?, ?> json = CliRun.toy("list", "toy", "--json").json();
         Map<?, ?> toy = (Map<?, ?>) ((List<?>) json.get("targets")).get(0);
         assertEquals("toy", toy.get("name"));
         Map<?, ?> full = (Map<?, ?>) ((List<?>) toy.get("bugs")).get(1);

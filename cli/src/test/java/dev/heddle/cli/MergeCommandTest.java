@@ -18,12 +18,12 @@ class MergeCommandTest {
     @TempDir
     private Path folder;
 
-    private Ran run(String out, String... arguments) {
-        return Ran.toy(Stream.concat(Stream.of(arguments), Stream.of("--out", folder.resolve(out).toString()))
+    private CliRun run(String out, String... arguments) {
+        return CliRun.toy(Stream.concat(Stream.of(arguments), Stream.of("--out", folder.resolve(out).toString()))
                 .toArray(String[]::new));
     }
 
-    private Ran merge() {
+    private CliRun merge() {
         return run("merged", "merge", folder.resolve("shares").toString(), "--json");
     }
 
@@ -39,11 +39,11 @@ class MergeCommandTest {
         Map<?, ?> whole = run("whole", Stream.concat(Stream.of(campaign), Stream.of("--json")).toArray(String[]::new))
                 .json();
         for (String share : List.of("1/3", "2/3", "3/3")) {
-            Ran ran = run("shares", Stream.concat(Stream.of(campaign), Stream.of("--share", share))
+            CliRun run = run("shares", Stream.concat(Stream.of(campaign), Stream.of("--share", share))
                     .toArray(String[]::new));
-            assertTrue(ran.err().contains("the result of part " + share.charAt(0) + " of 3 is in "), ran.err());
+            assertTrue(run.err().contains("the result of part " + share.charAt(0) + " of 3 is in "), run.err());
         }
-        Ran merged = merge();
+        CliRun merged = merge();
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
         assertEquals(file("whole", "found.schedule"), file("merged", "found.schedule"));
         assertEquals(file("whole", "minimized.schedule"), file("merged", "minimized.schedule"));
@@ -73,14 +73,15 @@ class MergeCommandTest {
         assertRefused("there is no result of 'fuzz --share' in " + shares);
         Files.writeString(shares.resolve("part-1-of-2.txt"), "part\tx");
         assertRefused("part-1-of-2.txt is damaged, or was not written by 'fuzz --share'");
-        assertTrue(Ran.toy("fuzz", "toy", "--seed", "1", "--share", "3/2").err().contains("must be of the form K/N"));
-        assertTrue(Ran.toy("fuzz", "toy", "--share", "1/2").err().contains("--share needs --seed"));
-        assertTrue(Ran.toy("fuzz", "toy", "--share", "1/2", "--join", "localhost").err()
+        assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--share", "3/2").err()
+                .contains("must be of the form K/N"));
+        assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2").err().contains("--share needs --seed"));
+        assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2", "--join", "localhost").err()
                 .contains("--join and --share cannot be combined"));
     }
 
     private void assertRefused(String message) {
-        Ran merged = merge();
+        CliRun merged = merge();
         assertEquals(ExitCode.USAGE, merged.exit(), merged.toString());
         assertTrue(merged.err().contains(message), merged.err());
     }

@@ -50,10 +50,10 @@ class MinimizeCommandTest {
         return Files.writeString(out.resolve("given.schedule"), text);
     }
 
-    private Ran minimize(Path file, String... more) {
+    private CliRun minimize(Path file, String... more) {
         List<String> arguments = new ArrayList<>(List.of("minimize", file.toString(), "--out", out.toString()));
         arguments.addAll(List.of(more));
-        return Ran.toy(arguments.toArray(String[]::new));
+        return CliRun.toy(arguments.toArray(String[]::new));
     }
 
     private String result(String run) throws IOException {
@@ -62,30 +62,30 @@ class MinimizeCommandTest {
 
     @Test
     void removesUnnecessaryEvents() throws IOException {
-        Ran ran = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
+        CliRun run = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
 
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         String minimized = result("toy-greedy-45-7");
         assertTrue(minimized.contains("nodes: 2\n"), minimized);
         assertTrue(minimized.contains("violation: fair-share\n"), minimized);
         assertFalse(minimized.contains("n3"), minimized);
-        assertTrue(ran.out().contains("1-minimal, verified by strict replay in a fresh JVM"), ran.out());
-        assertTrue(ran.out().contains("2 of 4 nodes"), ran.out());
-        assertTrue(ran.out().contains("fewer nodes"), ran.out());
-        assertTrue(ran.out().endsWith("replay " + out.resolve("toy-greedy-45-7/minimized.schedule") + "\n"), ran.out());
+        assertTrue(run.out().contains("1-minimal, verified by strict replay in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("2 of 4 nodes"), run.out());
+        assertTrue(run.out().contains("fewer nodes"), run.out());
+        assertTrue(run.out().endsWith("replay " + out.resolve("toy-greedy-45-7/minimized.schedule") + "\n"), run.out());
         String trace = Files.readString(out.resolve("toy-greedy-45-7/minimized.trace"));
         assertTrue(trace.contains("greeted: 1 -> 2"), trace);
         assertTrue(trace.contains("# 1-2. n1, n2 start.\n"), trace);
         assertEquals(List.of(), trace.lines().filter(line -> line.endsWith(" ")).toList(), "nothing follows on a line");
         assertTrue(trace.contains("# fair-share is violated: "), trace);
         Path page = out.resolve("toy-greedy-45-7/report.html");
-        assertTrue(ran.out().contains("see it in " + page + "\n"), ran.out());
+        assertTrue(run.out().contains("see it in " + page + "\n"), run.out());
         assertTrue(Files.readString(page).contains("\"name\":\"minimized\""), "the minimized schedule is shown");
     }
 
     @Test
     void onlyTheNodesThatTheTargetHasCanBeRemoved() throws IOException {
-        Ran ran = minimize(saved(HEAD + "target-options: fixed\n" + """
+        CliRun run = minimize(saved(HEAD + "target-options: fixed\n" + """
 
                 boot n1
                 boot n2
@@ -94,16 +94,16 @@ class MinimizeCommandTest {
                 command c1 -> n1 greet
                 deliver c1 -> n1 greet #2
                 """));
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
-        assertFalse(ran.out().contains("of 4 nodes"), ran.out());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertFalse(run.out().contains("of 4 nodes"), run.out());
     }
 
     @Test
     void aFileThatIsNoScheduleIsBadInput() throws IOException {
-        Ran ran = minimize(saved(HEAD + "\nbootn1\n"));
+        CliRun run = minimize(saved(HEAD + "\nbootn1\n"));
 
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("given.schedule:9: unknown event 'bootn1'"), ran.err());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("given.schedule:9: unknown event 'bootn1'"), run.err());
     }
 
     @Test
@@ -127,11 +127,11 @@ class MinimizeCommandTest {
 
     @Test
     void aScheduleWithoutItsViolationIsNotMinimized() throws IOException {
-        Ran silent = minimize(saved(HEAD.replace("greedy-45", "full-46") + TWO_GREETINGS));
+        CliRun silent = minimize(saved(HEAD.replace("greedy-45", "full-46") + TWO_GREETINGS));
         assertEquals(ExitCode.NOT_REPRODUCED, silent.exit(), silent.toString());
         assertTrue(silent.out().startsWith("not minimized: the schedule shows no violation"), silent.out());
 
-        Ran other = minimize(saved(HEAD + "violation: sane\n" + TWO_GREETINGS));
+        CliRun other = minimize(saved(HEAD + "violation: sane\n" + TWO_GREETINGS));
         assertEquals(ExitCode.NOT_REPRODUCED, other.exit(), other.toString());
         assertTrue(other.out().contains("a violation other than the recorded one (sane)"), other.out());
     }
@@ -139,10 +139,10 @@ class MinimizeCommandTest {
     @Test
     void aTargetThatIsNotDeterministicIsRefused() throws IOException {
         Path found = out.resolve("toy-flaky-3");
-        Ran.toy("fuzz", "toy", "--bug", ToyTargets.FLAKY, "--seed", "3", "--out", out.toString());
-        Ran ran = minimize(found.resolve("unverified.schedule"), "--json");
-        assertTrue(List.of(ExitCode.NOT_REPRODUCED, ExitCode.DIVERGED).contains(ran.exit()), ran.toString());
-        assertNull(ran.json().get("minimized"));
+        CliRun.toy("fuzz", "toy", "--bug", ToyTargets.FLAKY, "--seed", "3", "--out", out.toString());
+        CliRun run = minimize(found.resolve("unverified.schedule"), "--json");
+        assertTrue(List.of(ExitCode.NOT_REPRODUCED, ExitCode.DIVERGED).contains(run.exit()), run.toString());
+        assertNull(run.json().get("minimized"));
     }
 
     @Test
@@ -155,24 +155,24 @@ class MinimizeCommandTest {
 
     @Test
     void uncontrolledBehaviorInTheScheduleIsRejected() throws IOException {
-        Ran ran = minimize(saved(HEAD.replace("greedy-45", "greedy-45 blocking") + TWO_GREETINGS), "--json");
-        assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
-        assertEquals("rejected", ran.json().get("outcome"));
+        CliRun run = minimize(saved(HEAD.replace("greedy-45", "greedy-45 blocking") + TWO_GREETINGS), "--json");
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals("rejected", run.json().get("outcome"));
         assertEquals("while minimizing, a handler of n3 waited for a lock: do not wait",
-                ran.json().get("message"));
-        Map<?, ?> rejected = (Map<?, ?>) ran.json().get("rejected");
+                run.json().get("message"));
+        Map<?, ?> rejected = (Map<?, ?>) run.json().get("rejected");
         assertEquals("a handler of n3 waited for a lock", rejected.get("what"));
         assertEquals("java.lang.IllegalStateException: waited here", ((List<?>) rejected.get("stack")).get(0));
 
-        Ran lines = minimize(saved(HEAD.replace("greedy-45", "greedy-45 blocking") + TWO_GREETINGS));
+        CliRun lines = minimize(saved(HEAD.replace("greedy-45", "greedy-45 blocking") + TWO_GREETINGS));
         assertTrue(lines.out().contains("\n  java.lang.IllegalStateException: waited here\n    at "), lines.out());
     }
 
     @Test
     void aScheduleOfAnotherClusterIsBadInput() throws IOException {
-        Ran ran = minimize(saved(HEAD.replace("nodes: 4", "nodes: 2") + TWO_GREETINGS));
-        assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("n3"), ran.err());
+        CliRun run = minimize(saved(HEAD.replace("nodes: 4", "nodes: 2") + TWO_GREETINGS));
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("n3"), run.err());
     }
 
     /** A stub main class that the fresh JVM runs instead of a replay. */
@@ -188,13 +188,13 @@ class MinimizeCommandTest {
     @Test
     void uncontrolledBehaviorInAFreshJvmLeavesTheResultUnverified() throws IOException {
         Path file = saved(HEAD + TWO_GREETINGS);
-        Ran ran = Ran.with(ToyMain.catalog(), new FreshJvm(Exhausted.class.getName()), "minimize", file.toString(),
-                "--out", out.toString());
-        assertEquals(ExitCode.REJECTED, ran.exit(), ran.toString());
+        CliRun run = CliRun.with(ToyMain.catalog(), new FreshJvm(Exhausted.class.getName()), "minimize",
+                file.toString(), "--out", out.toString());
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
         Path unverified = out.resolve("toy-greedy-45-7/unverified-minimized.schedule");
-        assertTrue(ran.out().contains(unverified + " n1 ran out of memory"), ran.out());
-        assertTrue(ran.out().contains("NOT VERIFIED: in a strict replay of the minimized schedule"), ran.out());
-        assertFalse(ran.out().contains("did not show the violation"), ran.out());
+        assertTrue(run.out().contains(unverified + " n1 ran out of memory"), run.out());
+        assertTrue(run.out().contains("NOT VERIFIED: in a strict replay of the minimized schedule"), run.out());
+        assertFalse(run.out().contains("did not show the violation"), run.out());
         assertTrue(Files.exists(unverified));
     }
 
@@ -211,12 +211,12 @@ class MinimizeCommandTest {
     @Test
     void resultThatAFreshJvmCannotReproduceIsUnverified() throws IOException {
         Path file = saved(HEAD + TWO_GREETINGS);
-        Ran ran = Ran.with(ToyMain.catalog(), new FreshJvm(Diverging.class.getName()), "minimize", file.toString(),
-                "--out", out.toString());
+        CliRun run = CliRun.with(ToyMain.catalog(), new FreshJvm(Diverging.class.getName()), "minimize",
+                file.toString(), "--out", out.toString());
         Path unverified = out.resolve("toy-greedy-45-7/unverified-minimized.schedule");
-        assertEquals(ExitCode.DIVERGED, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("NOT VERIFIED"), ran.out());
-        assertTrue(ran.out().contains(unverified + " went elsewhere"), ran.out());
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertTrue(run.out().contains("NOT VERIFIED"), run.out());
+        assertTrue(run.out().contains(unverified + " went elsewhere"), run.out());
         assertTrue(Files.exists(unverified));
         assertFalse(Files.exists(unverified.resolveSibling("minimized.schedule")));
     }

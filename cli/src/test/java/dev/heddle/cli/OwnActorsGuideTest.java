@@ -28,16 +28,16 @@ class OwnActorsGuideTest {
     void theCounterForgetsAsTheGuideSays() throws IOException {
         String guide = Files.readString(GUIDE);
         Path classes = compile(guide);
-        Ran ran = Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", "--classpath",
+        CliRun run = CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", "--classpath",
                 classes.toString(), "com.example.CounterScenario", "--seed", "1", "--out",
                 folder.resolve("runs").toString());
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         Path minimized = folder.resolve("runs/com.example.CounterScenario-none-1/minimized.schedule");
         String schedule = Files.readString(minimized);
         List<String> events = schedule.substring(schedule.indexOf("\nat ") + 1).lines().toList();
         assertEquals(4, events.size(), schedule);
         assertTrue(guide.contains(String.join("\n", events)), schedule);
-        assertTrue(guide.contains(ran.out().lines().skip(1).findFirst().orElseThrow()), ran.out());
+        assertTrue(guide.contains(run.out().lines().skip(1).findFirst().orElseThrow()), run.out());
     }
 
     private Path compile(String guide) throws IOException {

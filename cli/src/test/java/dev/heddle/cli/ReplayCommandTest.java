@@ -48,18 +48,18 @@ class ReplayCommandTest {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    private static Ran replay(Object... arguments) {
+    private static CliRun replay(Object... arguments) {
         List<String> all = new java.util.ArrayList<>(List.of("replay"));
         List.of(arguments).forEach(a -> all.add(a.toString()));
-        return Ran.toy(all.toArray(String[]::new));
+        return CliRun.toy(all.toArray(String[]::new));
     }
 
     @Test
     void theRecordedViolationOccurs() {
-        Ran ran = replay(violating);
-        assertEquals(ExitCode.VIOLATION, ran.exit());
+        CliRun run = replay(violating);
+        assertEquals(ExitCode.VIOLATION, run.exit());
         assertEquals(violating + ": violated as recorded, fair-share: n1 has 2 greetings and n2 none \u2026"
-                + " (5 steps)\n", ran.out());
+                + " (5 steps)\n", run.out());
     }
 
     @Test
@@ -79,17 +79,17 @@ class ReplayCommandTest {
 
     @Test
     void violationDoesNotOccurWithoutTheBug() {
-        Ran ran = replay(violating, "--bug", "none", "--json");
-        assertEquals(ExitCode.NOT_REPRODUCED, ran.exit());
-        assertEquals("not-reproduced", ran.json().get("outcome"));
+        CliRun run = replay(violating, "--bug", "none", "--json");
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit());
+        assertEquals("not-reproduced", run.json().get("outcome"));
     }
 
     @Test
     void anotherViolationIsNotTheRecordedOne() throws IOException {
         Path other = file("other.schedule", VIOLATING.replace("violation: fair-share", "violation: sane"));
-        Ran ran = replay(other);
-        assertEquals(ExitCode.NOT_REPRODUCED, ran.exit());
-        assertTrue(ran.out().contains("a violation other than the recorded one (sane)"), ran.out());
+        CliRun run = replay(other);
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit());
+        assertTrue(run.out().contains("a violation other than the recorded one (sane)"), run.out());
     }
 
     @Test
@@ -102,12 +102,12 @@ class ReplayCommandTest {
     @Test
     void divergenceListsTheEventPendingActionsAndSuspects() throws IOException {
         Path diverging = file("diverging.schedule", VIOLATING.replace("n3 -> n1 hello #1", "n3 -> n1 bye #1"));
-        Ran ran = replay(diverging);
-        assertEquals(ExitCode.DIVERGED, ran.exit());
-        assertTrue(ran.out().contains("diverged at event 5 (" + diverging + ":15)"), ran.out());
-        assertTrue(ran.out().contains("expected: deliver n3 -> n1 bye #1"), ran.out());
-        assertTrue(ran.out().contains("    deliver n3 -> n1 hello #1"), ran.out());
-        assertTrue(ran.out().matches("(?s).*was edited.*undo the edit.*--lenient.*possible causes.*"), ran.out());
+        CliRun run = replay(diverging);
+        assertEquals(ExitCode.DIVERGED, run.exit());
+        assertTrue(run.out().contains("diverged at event 5 (" + diverging + ":15)"), run.out());
+        assertTrue(run.out().contains("expected: deliver n3 -> n1 bye #1"), run.out());
+        assertTrue(run.out().contains("    deliver n3 -> n1 hello #1"), run.out());
+        assertTrue(run.out().matches("(?s).*was edited.*undo the edit.*--lenient.*possible causes.*"), run.out());
         Map<?, ?> verdict = (Map<?, ?>)
                 ((List<?>) replay(diverging, "--json").json().get("schedules")).get(0);
         Map<?, ?> divergence = (Map<?, ?>) verdict.get("divergence");
@@ -118,11 +118,11 @@ class ReplayCommandTest {
     @Test
     void divergenceSuggestsTheClosestEvent() throws IOException {
         Path misspelt = file("misspelt.schedule", VIOLATING.replace("n3 -> n1 hello #1", "n3 -> n1 helo #1"));
-        Ran ran = replay(misspelt);
-        assertTrue(ran.out().contains("  did you mean: deliver n3 -> n1 hello #1\n"), ran.out());
-        assertTrue(ran.out().contains("  not possible: n3 has sent no such message to n1 so far\n"), ran.out());
+        CliRun run = replay(misspelt);
+        assertTrue(run.out().contains("  did you mean: deliver n3 -> n1 hello #1\n"), run.out());
+        assertTrue(run.out().contains("  not possible: n3 has sent no such message to n1 so far\n"), run.out());
         Path ofAStranger = file("stranger.schedule", VIOLATING.replace("n3 -> n1 hello", "m3 -> n1 hello"));
-        assertTrue(replay(ofAStranger).out().contains("  did you mean: deliver n3 -> n1 hello #1\n"), ran.out());
+        assertTrue(replay(ofAStranger).out().contains("  did you mean: deliver n3 -> n1 hello #1\n"), run.out());
     }
 
     @Test
@@ -130,20 +130,20 @@ class ReplayCommandTest {
         String boots = "boot n1\nboot n2\nboot n3\nboot n4\nboot n5\n";
         Path many = file("many.schedule", VIOLATING.replace("nodes: 3", "nodes: 5")
                 .replaceFirst("(?s)boot n1.*", boots + "deliver n2 -> n1 " + "long ".repeat(100) + "#1\n"));
-        Ran ran = replay(many);
-        assertEquals(ExitCode.DIVERGED, ran.exit(), ran.toString());
-        assertTrue(ran.out().contains("    \u2026 8 more\n"), ran.out());
-        assertTrue(ran.out().contains(" more characters)\n"), ran.out());
-        assertTrue(ran.out().lines().allMatch(line -> line.length() < 300), ran.out());
+        CliRun run = replay(many);
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertTrue(run.out().contains("    \u2026 8 more\n"), run.out());
+        assertTrue(run.out().contains(" more characters)\n"), run.out());
+        assertTrue(run.out().lines().allMatch(line -> line.length() < 300), run.out());
     }
 
     @Test
     void lenientReplaySkipsMissingEvents() throws IOException {
         Path longer = file("longer.schedule", VIOLATING.replace("boot n1", "boot n1\ndeliver n3 -> n2 bye #1"));
-        Ran ran = replay(longer, "--lenient");
-        assertEquals(ExitCode.VIOLATION, ran.exit());
-        assertTrue(ran.out().contains(", 1 skipped)"), ran.out());
-        assertTrue(ran.out().contains("  skipped " + longer + ":12: deliver n3 -> n2 bye #1\n"), ran.out());
+        CliRun run = replay(longer, "--lenient");
+        assertEquals(ExitCode.VIOLATION, run.exit());
+        assertTrue(run.out().contains(", 1 skipped)"), run.out());
+        assertTrue(run.out().contains("  skipped " + longer + ":12: deliver n3 -> n2 bye #1\n"), run.out());
         Map<?, ?> json = (Map<?, ?>) ((List<?>) replay(longer, "--lenient", "--json").json().get("schedules")).get(0);
         assertEquals(List.of(Map.of("event", 2L, "line", 12L, "text", "deliver n3 -> n2 bye #1")),
                 json.get("skippedEvents"));
@@ -154,20 +154,20 @@ class ReplayCommandTest {
     void skippedEventsArePartlyListedAndFullyCounted() throws IOException {
         Path longer = file("longer.schedule",
                 VIOLATING.replace("boot n1", "boot n1\n" + "deliver n3 -> n2 bye #1\n".repeat(20).stripTrailing()));
-        Ran ran = replay(longer, "--lenient");
-        assertTrue(ran.out().contains(", 20 skipped)"), ran.out());
-        assertTrue(ran.out().endsWith("  \u2026 8 more; --json lists them all\n"), ran.out());
-        assertEquals(14, ran.out().lines().count(), ran.out());
+        CliRun run = replay(longer, "--lenient");
+        assertTrue(run.out().contains(", 20 skipped)"), run.out());
+        assertTrue(run.out().endsWith("  \u2026 8 more; --json lists them all\n"), run.out());
+        assertEquals(14, run.out().lines().count(), run.out());
     }
 
     @Test
     void severalSchedulesHaveTheExitCodeOfTheWorst() throws IOException {
         Path diverging = file("diverging.schedule", VIOLATING.replace("n3 -> n1 hello #1", "n3 -> n1 bye #1"));
         assertEquals(ExitCode.DIVERGED, replay(violating, diverging).exit());
-        Ran ran = replay(violating, diverging, folder.resolve("absent.schedule"), "--json");
-        assertEquals(ExitCode.USAGE, ran.exit());
-        assertEquals(3, ((List<?>) ran.json().get("schedules")).size());
-        assertEquals("error", ran.json().get("outcome"));
+        CliRun run = replay(violating, diverging, folder.resolve("absent.schedule"), "--json");
+        assertEquals(ExitCode.USAGE, run.exit());
+        assertEquals(3, ((List<?>) run.json().get("schedules")).size());
+        assertEquals("error", run.json().get("outcome"));
     }
 
     @Test
@@ -199,10 +199,10 @@ class ReplayCommandTest {
     @Test
     void errorInOneScheduleDoesNotAffectOthers() throws IOException {
         Path exhausting = file("exhausting.schedule", VIOLATING.replace("bugs: greedy-45", "bugs: exhausting"));
-        Ran ran = replay(exhausting, violating, "--times", "200", "--json");
-        List<?> schedules = (List<?>) ran.json().get("schedules");
+        CliRun run = replay(exhausting, violating, "--times", "200", "--json");
+        List<?> schedules = (List<?>) run.json().get("schedules");
         String message = (String) ((Map<?, ?>) schedules.get(0)).get("message");
-        assertEquals(ExitCode.INTERNAL, ran.exit());
+        assertEquals(ExitCode.INTERNAL, run.exit());
         assertEquals("violation", ((Map<?, ?>) schedules.get(1)).get("outcome"));
         assertTrue(message.contains("no memory today"), message);
         Files.delete(Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1")));
@@ -210,18 +210,18 @@ class ReplayCommandTest {
 
     @Test
     void uncontrolledBehaviorIsRejected() {
-        Ran ran = replay(violating, "--bug", ToyTargets.BLOCKING);
-        assertEquals(ExitCode.REJECTED, ran.exit());
-        assertTrue(ran.out().contains("waited for a lock"), ran.out());
-        assertTrue(ran.out().contains("  at dev.heddle.cli.ToyTargets"), ran.out());
+        CliRun run = replay(violating, "--bug", ToyTargets.BLOCKING);
+        assertEquals(ExitCode.REJECTED, run.exit());
+        assertTrue(run.out().contains("waited for a lock"), run.out());
+        assertTrue(run.out().contains("  at dev.heddle.cli.ToyTargets"), run.out());
     }
 
     @Test
     void aHandlerThatHangsIsRejectedAndItsThreadLeftBehind() {
-        Ran ran = replay(violating, "--bug", ToyTargets.HANGING);
-        assertEquals(ExitCode.REJECTED, ran.exit());
-        assertTrue(ran.out().contains("a handler has been running for "), ran.out());
-        assertTrue(ran.out().contains("LockSupport.park"), ran.out());
+        CliRun run = replay(violating, "--bug", ToyTargets.HANGING);
+        assertEquals(ExitCode.REJECTED, run.exit());
+        assertTrue(run.out().contains("a handler has been running for "), run.out());
+        assertTrue(run.out().contains("LockSupport.park"), run.out());
     }
 
     @Test
@@ -243,37 +243,37 @@ class ReplayCommandTest {
         }
         for (Map.Entry<String, String> entry : bad.entrySet()) {
             Path file = file("bad.schedule", entry.getKey());
-            Ran ran = replay(file, "--json");
-            assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-            assertTrue(ran.err().startsWith("heddle: " + file), ran.err());
-            assertTrue(ran.err().contains(entry.getValue()), ran.err());
-            assertEquals(1, ran.err().lines().count(), ran.err());
-            assertEquals("error", ran.json().get("outcome"));
+            CliRun run = replay(file, "--json");
+            assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+            assertTrue(run.err().startsWith("heddle: " + file), run.err());
+            assertTrue(run.err().contains(entry.getValue()), run.err());
+            assertEquals(1, run.err().lines().count(), run.err());
+            assertEquals("error", run.json().get("outcome"));
         }
     }
 
     @Test
     void aClassPathIsRefusedWhereItHasNoEffect() {
         for (String command : List.of("replay", "minimize", "report", "audit", "debug")) {
-            Ran ran = Ran.toy(command, violating.toString(), "--classpath", "target/classes");
-            assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-            assertTrue(ran.err().endsWith("the target 'toy' is bundled, so that --classpath has no effect: remove it,"
-                    + " or name a scenario class of your own\n"), ran.err());
+            CliRun run = CliRun.toy(command, violating.toString(), "--classpath", "target/classes");
+            assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+            assertTrue(run.err().endsWith("the target 'toy' is bundled, so that --classpath has no effect: remove it,"
+                    + " or name a scenario class of your own\n"), run.err());
         }
     }
 
     @Test
     void aBuildHasAClassPathForBundledTargetsAsWell() {
-        Ran ran = Ran.toy(
+        CliRun run = CliRun.toy(
                 "replay", violating.toString(), "--classpath", "target/classes", "--classpath-of-build");
-        assertEquals(ExitCode.VIOLATION, ran.exit(), ran.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
     }
 
     @Test
     void aTraceThatCannotBeWrittenIsBadInput() {
-        Ran ran = replay(violating, "--trace", folder.resolve("no/such/folder/x.trace"));
-        assertEquals(ExitCode.USAGE, ran.exit());
-        assertTrue(ran.err().contains("x.trace' cannot be written (there is no folder "), ran.err());
-        assertFalse(ran.err().contains("internal"), ran.err());
+        CliRun run = replay(violating, "--trace", folder.resolve("no/such/folder/x.trace"));
+        assertEquals(ExitCode.USAGE, run.exit());
+        assertTrue(run.err().contains("x.trace' cannot be written (there is no folder "), run.err());
+        assertFalse(run.err().contains("internal"), run.err());
     }
 }

@@ -49,10 +49,10 @@ class ReportCommandTest {
     @Test
     void pageIsWrittenNextToTheSchedule() throws IOException {
         Path file = greedy();
-        Ran ran = Ran.toy("report", file.toString());
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
+        CliRun run = CliRun.toy("report", file.toString());
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
         Path page = folder.resolve("greedy.html");
-        assertTrue(ran.out().endsWith("report: " + page + "\n"), ran.out());
+        assertTrue(run.out().endsWith("report: " + page + "\n"), run.out());
         String html = Files.readString(page);
         assertTrue(html.contains("\"invariant\":\"fair-share\""), html);
         assertTrue(html.contains("\"name\":\"greedy\",\"difference\":null"), html);
@@ -63,7 +63,7 @@ class ReportCommandTest {
     @Test
     void jsonSaysWhereThePageIs() throws IOException {
         Path page = folder.resolve("page.html");
-        Map<?, ?> json = Ran.toy("report", greedy().toString(), "-o", page.toString(), "--json").json();
+        Map<?, ?> json = CliRun.toy("report", greedy().toString(), "-o", page.toString(), "--json").json();
         assertEquals("violation", json.get("outcome"));
         assertEquals(0L, json.get("exit"));
         assertEquals(page.toString(), json.get("report"));
@@ -74,8 +74,8 @@ class ReportCommandTest {
     void unexpectedOutcomeIsShownAndReported() throws IOException {
         Path silent = schedule("silent.schedule",
                 HEAD.replace("bugs: greedy-45\n", "") + "violation: fair-share\n" + GREETINGS);
-        Ran ran = Ran.toy("report", silent.toString());
-        assertEquals(ExitCode.NOT_REPRODUCED, ran.exit(), ran.toString());
+        CliRun run = CliRun.toy("report", silent.toString());
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
         assertTrue(Files.exists(folder.resolve("silent.html")));
     }
 
@@ -83,12 +83,12 @@ class ReportCommandTest {
     void divergingScheduleProducesNoPage() throws IOException {
         Path file = schedule("other.schedule",
                 HEAD + GREETINGS.replace("deliver c1 -> n2 greet #2", "deliver c1 -> n1 greet #2"));
-        Ran ran = Ran.toy("report", file.toString(), "--json");
-        assertEquals(ExitCode.DIVERGED, ran.exit(), ran.toString());
-        assertNull(ran.json().get("report"));
-        assertEquals("diverged", ran.json().get("outcome"));
+        CliRun run = CliRun.toy("report", file.toString(), "--json");
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertNull(run.json().get("report"));
+        assertEquals("diverged", run.json().get("outcome"));
         assertFalse(Files.exists(folder.resolve("other.html")));
-        assertEquals(ExitCode.DIVERGED, Ran.toy("export", "--mermaid", file.toString()).exit());
+        assertEquals(ExitCode.DIVERGED, CliRun.toy("export", "--mermaid", file.toString()).exit());
     }
 
     @Test
@@ -106,34 +106,34 @@ class ReportCommandTest {
                 List.of("export", file), "choose one of --mermaid, --json and --junit",
                 List.of("export", file, "--mermaid", "--json"), "choose one of --mermaid, --json and --junit")
                         .entrySet()) {
-            Ran ran = Ran.toy(bad.getKey().toArray(String[]::new));
-            assertEquals(ExitCode.USAGE, ran.exit(), ran.toString());
-            assertTrue(ran.err().contains(bad.getValue()), ran.err());
-            assertEquals(1, ran.err().lines().count(), ran.err());
+            CliRun run = CliRun.toy(bad.getKey().toArray(String[]::new));
+            assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+            assertTrue(run.err().contains(bad.getValue()), run.err());
+            assertEquals(1, run.err().lines().count(), run.err());
         }
     }
 
     @Test
     void anExportGoesToStandardOutputOrAFile() throws IOException {
         String file = greedy().toString();
-        Ran mermaid = Ran.toy("export", file, "--mermaid");
+        CliRun mermaid = CliRun.toy("export", file, "--mermaid");
         assertEquals(ExitCode.OK, mermaid.exit(), mermaid.toString());
         assertTrue(mermaid.out().startsWith("sequenceDiagram\n"), mermaid.out());
         Path written = folder.resolve("toy.log");
-        Ran toFile = Ran.toy("export", file, "--mermaid", "-o", written.toString());
+        CliRun toFile = CliRun.toy("export", file, "--mermaid", "-o", written.toString());
         assertEquals("", toFile.out());
         assertTrue(Files.readString(written).startsWith("sequenceDiagram\n"));
-        Map<?, ?> events = Ran.toy("export", file, "--json").json();
+        Map<?, ?> events = CliRun.toy("export", file, "--json").json();
         assertEquals("toy", events.get("target"));
         assertEquals(6, ((List<?>) events.get("steps")).size());
-        assertEquals("error", Ran.toy("export", folder.resolve("none").toString(), "--json").json().get("outcome"));
+        assertEquals("error", CliRun.toy("export", folder.resolve("none").toString(), "--json").json().get("outcome"));
     }
 
     @Test
     void jsonIsOneObjectEvenWhereTheExportGoesToAFile() throws IOException {
         Path written = folder.resolve("events.json");
-        Ran ran = Ran.toy("export", greedy().toString(), "--json", "-o", written.toString());
-        assertEquals(written.toString(), ran.json().get("export"));
-        assertEquals("toy", ((Map<?, ?>) Ran.json(Files.readString(written))).get("target"));
+        CliRun run = CliRun.toy("export", greedy().toString(), "--json", "-o", written.toString());
+        assertEquals(written.toString(), run.json().get("export"));
+        assertEquals("toy", ((Map<?, ?>) CliRun.json(Files.readString(written))).get("target"));
     }
 }

@@ -113,7 +113,7 @@ class UsageTest {
     })
     void badInputIsRejected(String commandLine, String message) {
         List<String> arguments = new ArrayList<>(commandLine.isEmpty() ? List.of() : List.of(commandLine.split(" +")));
-        Ran plain = Ran.toy(arguments.toArray(String[]::new));
+        CliRun plain = CliRun.toy(arguments.toArray(String[]::new));
         assertEquals(ExitCode.USAGE, plain.exit(), plain.toString());
         assertTrue(plain.err().startsWith("heddle: "), plain.err());
         assertTrue(plain.err().contains(message), plain.err());
@@ -122,7 +122,7 @@ class UsageTest {
 
         if (!arguments.isEmpty()) {
             arguments.add(1, "--json");
-            Ran json = Ran.toy(arguments.toArray(String[]::new));
+            CliRun json = CliRun.toy(arguments.toArray(String[]::new));
             assertEquals(ExitCode.USAGE, json.exit(), json.toString());
             assertEquals("error", json.json().get("outcome"));
             assertEquals(2L, json.json().get("exit"));
@@ -131,34 +131,34 @@ class UsageTest {
 
     @Test
     void stacksAreForDebuggingOnly() {
-        assertTrue(Ran.toy("fuzz", "toi", "--debug").err().contains("\tat "));
-        assertFalse(Ran.toy("fuzz", "toi").err().contains("\tat "));
+        assertTrue(CliRun.toy("fuzz", "toi", "--debug").err().contains("\tat "));
+        assertFalse(CliRun.toy("fuzz", "toi").err().contains("\tat "));
     }
 
     @Test
     void helpAndVersionAreNoErrors() {
         for (String command : List.of("fuzz", "replay", "audit", "list")) {
-            Ran help = Ran.toy(command, "--help");
+            CliRun help = CliRun.toy(command, "--help");
             assertEquals(ExitCode.OK, help.exit());
             assertTrue(help.out().contains("Usage: heddle " + command), help.out());
         }
-        Ran version = Ran.toy("--version");
+        CliRun version = CliRun.toy("--version");
         assertEquals(ExitCode.OK, version.exit());
         assertTrue(version.out().matches("(?s)Heddle .*\nJDK .*\nAkka .*\n"), version.out());
     }
 
     @Test
     void negativeSeedIsAccepted() {
-        assertEquals(ExitCode.OK, Ran.toy("replay", "--help", "--debug").exit());
-        assertTrue(Ran.toy("fuzz", "toy", "--seed", "-5", "--executions", "0").err().contains("--executions"));
+        assertEquals(ExitCode.OK, CliRun.toy("replay", "--help", "--debug").exit());
+        assertTrue(CliRun.toy("fuzz", "toy", "--seed", "-5", "--executions", "0").err().contains("--executions"));
     }
 
     @Test
     void commandsAndOptionsAreCompleted() {
-        Ran ran = Ran.toy("completion");
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
+        CliRun run = CliRun.toy("completion");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
         for (String part : List.of("_picocli_heddle_fuzz()", "_picocli_heddle_export()", "--max-deliveries")) {
-            assertTrue(ran.out().contains(part), part);
+            assertTrue(run.out().contains(part), part);
         }
     }
 }

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class YardsticksTest {
     private static final Path FOLDER = Path.of("..", "examples", "raft", "yardsticks");
 
-    private static Ran heddle(String... arguments) {
-        return Ran.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+    private static CliRun heddle(String... arguments) {
+        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
     }
 
     /** The lengths come from the study's best handwritten schedules, or from ours for raft-62, which has none. */
@@ -40,18 +40,18 @@ class YardsticksTest {
         assertTrue(schedule.deliveries() <= deliveries, schedule.deliveries() + " deliveries");
         assertTrue(schedule.externals() <= externals, schedule.externals() + " externals");
 
-        Ran strict = heddle("replay", file);
+        CliRun strict = heddle("replay", file);
         assertEquals(ExitCode.VIOLATION, strict.exit(), strict.toString());
-        Ran right = heddle("replay", file, "--lenient", "--bug", "none");
+        CliRun right = heddle("replay", file, "--lenient", "--bug", "none");
         assertEquals(ExitCode.NOT_REPRODUCED, right.exit(), right.toString());
     }
 
     @Test
     void searchThatCannotTriggerABugNamesTheRequiredSettings(@TempDir Path out) {
-        Ran ran = heddle(
+        CliRun run = heddle(
                 "fuzz", "raft", "--bug", "raft-66", "--executions", "1", "--seed", "1", "--out", out.toString());
-        assertEquals(ExitCode.OK, ran.exit(), ran.toString());
-        assertTrue(ran.err().contains("the bug raft-66 needs --network udp"), ran.toString());
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        assertTrue(run.err().contains("the bug raft-66 needs --network udp"), run.toString());
     }
 
     @Test

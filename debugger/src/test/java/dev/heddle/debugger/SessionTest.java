@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests navigating and editing an execution. */
 class SessionTest {
-    private final Session session = Talk.ofChain().session();
+    private final Session session = TestDebugger.ofChain().session();
 
     private static List<Event> events(String... lines) {
         return List.of(lines).stream().map(Faults.VOCABULARY::parse).toList();
@@ -84,7 +84,7 @@ class SessionTest {
         assertEquals(0, session.timeline().script().get(6).step());
         session.goTo(5);
         session.skip(1);
-        assertEquals(Talk.CHAIN.lines().count() + 1, session.timeline().size());
+        assertEquals(TestDebugger.CHAIN.lines().count() + 1, session.timeline().size());
     }
 
     @Test
@@ -113,7 +113,7 @@ class SessionTest {
 
     @Test
     void nothingFollowsAViolation() {
-        Session broken = new Talk(Counters.upTo(2), Talk.CHAIN).session();
+        Session broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN).session();
         assertEquals(7, broken.timeline().size());
         assertEquals("below", broken.timeline().violation().invariant());
         assertEquals(TimelineEntry.NOT_REACHED, broken.timeline().script().get(7).step());
@@ -128,7 +128,7 @@ class SessionTest {
 
     @Test
     void savedScheduleEndsAtTheCurrentStepWithItsOutcome() {
-        Session broken = new Talk(Counters.upTo(2), Talk.CHAIN).session();
+        Session broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN).session();
         broken.goTo(7);
         Schedule whole = broken.saved();
         assertEquals("below", whole.header().violation());
@@ -189,7 +189,7 @@ class SessionTest {
     void nondeterministicTargetIsDetected() {
         int[] made = {0};
         Counters target = new Counters(100, () -> "at" + made[0]++);
-        Session changing = new Talk(target, "boot n1\nboot n2\nfire n1 tick #1\n").session();
+        Session changing = new TestDebugger(target, "boot n1\nboot n2\nfire n1 tick #1\n").session();
         changing.goTo(3);
         assertThrows(UnrepeatableException.class, () -> changing.perform(events("fire n2 tick #1")));
         assertThrows(UnrepeatableException.class, changing::pending);

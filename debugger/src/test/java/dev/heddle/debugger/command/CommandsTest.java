@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.debugger.Counters;
-import dev.heddle.debugger.Talk;
+import dev.heddle.debugger.TestDebugger;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
@@ -19,15 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the output and errors of each debugger command. */
 class CommandsTest {
-    private final Talk talk = Talk.ofChain();
+    private final TestDebugger debugger = TestDebugger.ofChain();
 
     @Test
     void stepShowsItsEventAndEffects() {
-        talk.say("step 4");
+        debugger.say("step 4");
         assertEquals("""
                    5  deliver n1 -> n2 Count{1} #1
                       n2 count: 0 -> 1\
-                """, talk.say("step"));
+                """, debugger.say("step"));
         assertEquals("""
                    6  fire n2 tick #1
                       send n2 -> n3 Count{2} #1
@@ -35,7 +35,7 @@ class CommandsTest {
                    7  deliver n2 -> n3 Count{2} #1
                       n3 count: 0 -> 2
                       submit n3 note#1\
-                """, talk.say("s 2"));
+                """, debugger.say("s 2"));
     }
 
     @Test
@@ -44,25 +44,25 @@ class CommandsTest {
                    1  boot n1
                       n1 up count=0 notes=0
                       arm n1 tick #1\
-                """, talk.say("step"));
+                """, debugger.say("step"));
     }
 
     @Test
     void backShowsTheNewPosition() {
-        talk.say("goto 8");
+        debugger.say("goto 8");
         assertEquals("""
                 after step 6 of 8: fire n2 tick #1
                 next: deliver n2 -> n3 Count{2} #1\
-                """, talk.say("back 2"));
-        assertEquals("at the beginning of 8 steps\nnext: boot n1", talk.say("back 100"));
-        assertTrue(talk.refused("back").contains("already at the beginning"));
-        assertTrue(talk.say("goto 8", "back Count").contains("after step 7 of 8"));
-        assertTrue(talk.refused("back n1.count>5").contains("still after step 7"));
+                """, debugger.say("back 2"));
+        assertEquals("at the beginning of 8 steps\nnext: boot n1", debugger.say("back 100"));
+        assertTrue(debugger.refused("back").contains("already at the beginning"));
+        assertTrue(debugger.say("goto 8", "back Count").contains("after step 7 of 8"));
+        assertTrue(debugger.refused("back n1.count>5").contains("still after step 7"));
     }
 
     @Test
     void pendingNumbersMessagesByChannelAndMarksBlockedOnes() {
-        talk.say("goto 3", "fire n1", "fire n1", "command n3 5", "crash n3");
+        debugger.say("goto 3", "fire n1", "fire n1", "command n3 5", "crash n3");
         assertEquals("""
                 n1 -> n2
                    1  Count{1} #1
@@ -70,12 +70,12 @@ class CommandsTest {
                 timers
                    3  fire n1 tick #3  due in 50 ms
                    4  fire n2 tick #1  due\
-                """, talk.say("pending"));
+                """, debugger.say("pending"));
     }
 
     @Test
     void udpMessagesWaitForACrashedNode() {
-        Talk udp = new Talk(Counters.upTo(100), "boot n1\nboot n2\nfire n1 tick #1\n", NetworkKind.UDP);
+        TestDebugger udp = new TestDebugger(Counters.upTo(100), "boot n1\nboot n2\nfire n1 tick #1\n", NetworkKind.UDP);
         assertTrue(udp.say("run", "cut n1 -> n2", "pending").contains("   1  Count{1} #1  (waits: cut off)"));
         assertTrue(udp.say("pending").contains("cut: n1 -> n2"));
         assertTrue(udp.say("heal all", "crash n2", "pending").contains("   1  Count{1} #1  (waits: n2 is down)"));
@@ -85,7 +85,7 @@ class CommandsTest {
     @Test
     void laterTimersAreBlockedInOrderedTiming() {
         Header ordered = Header.of("counters", 3, 7).withTiming(Timing.ORDERED);
-        Talk inOrder = new Talk(Counters.upTo(100), "boot n1\nboot n2\n", ordered);
+        TestDebugger inOrder = new TestDebugger(Counters.upTo(100), "boot n1\nboot n2\n", ordered);
         assertEquals("""
                 timers
                    1  fire n1 tick #1  due in 50 ms
@@ -114,15 +114,15 @@ class CommandsTest {
             settle 3s       | settle 3s
             """)
     void scheduleLinesAreCommandsAndCanBeAbbreviated(String line, String event) {
-        talk.say("goto 4", line);
+        debugger.say("goto 4", line);
         // These handlers do not support injected exceptions, so a throw becomes a plain delivery.
         String happened = event.startsWith("throw") ? "deliver n1 -> n2 Count{1} #1" : event;
-        assertEquals(happened, talk.session().timeline().step(5).event().line());
+        assertEquals(happened, debugger.session().timeline().step(5).event().line());
     }
 
     @Test
     void faultThatDoesNotTriggerIsReported() {
-        assertTrue(talk.say("goto 4", "crash n2 during 1 after write 1")
+        assertTrue(debugger.say("goto 4", "crash n2 during 1 after write 1")
                 .contains("instead of 'crash n2 during deliver n1 -> n2 Count{1} #1 after write 1'"));
     }
 
@@ -160,16 +160,16 @@ class CommandsTest {
             quit now         | unexpected argument 'now'
             """)
     void errorsSuggestAFix(String line, String refusal) {
-        talk.say("goto 4");
-        String said = talk.refused(line);
+        debugger.say("goto 4");
+        String said = debugger.refused(line);
         assertTrue(said.contains(refusal.replace("'x'", line.equals("step 0") ? "'0'" : "'x'")), said);
-        assertEquals(4, talk.session().position());
-        assertEquals(0, talk.session().edits());
+        assertEquals(4, debugger.session().position());
+        assertEquals(0, debugger.session().edits());
     }
 
     @Test
     void atTheBeginningThereIsNothingToExplain() {
-        assertTrue(talk.refused("why").contains("there is no step yet"));
+        assertTrue(debugger.refused("why").contains("there is no step yet"));
     }
 
     @Test
@@ -178,34 +178,34 @@ class CommandsTest {
             {"Count", "5"}, {"note", "8"}, {"fire", "4"}, {"fire n2 tick #1", "6"}, {"n3.count", "3"},
             {"n2.count=1", "5"}, {"n3.count>=2", "7"}, {"n3.notes > 0", "8"}, {"n2.up=true", "2"}, {"n3.count~2", "7"}
         }) {
-            talk.say("goto 0", "until " + until[0]);
-            assertEquals(Integer.parseInt(until[1]), talk.session().position(), until[0]);
+            debugger.say("goto 0", "until " + until[0]);
+            assertEquals(Integer.parseInt(until[1]), debugger.session().position(), until[0]);
         }
-        Talk broken = new Talk(Counters.upTo(2), Talk.CHAIN);
+        TestDebugger broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN);
         assertTrue(broken.say("until violation").contains("below violated by n3: a count of 2"));
     }
 
     @Test
     void aConditionThatHoldsAlreadyIsNotMetAgain() {
-        talk.say("goto 5");
-        assertTrue(talk.refused("until n2.count=1").contains("no step from here"));
+        debugger.say("goto 5");
+        assertTrue(debugger.refused("until n2.count=1").contains("no step from here"));
     }
 
     @Test
     void breakpointsStopARunAStepAndTheFuzzer() {
-        assertEquals("break 1: Count\nbreak 2: n3.notes", talk.say("break Count", "break n3.notes"));
-        assertTrue(talk.say("goto 3", "run").endsWith("break 1: Count"));
-        assertEquals(5, talk.session().position());
-        assertTrue(talk.say("step 10").endsWith("break 1: Count"));
-        assertEquals(7, talk.session().position());
-        assertTrue(talk.say("run").endsWith("break 2: n3.notes"));
-        assertEquals("   1  Count\n   2  n3.notes", talk.say("breaks"));
-        assertEquals("   2  n3.notes", talk.say("delete 1", "breaks"));
-        assertEquals("no breakpoints", talk.say("delete", "breaks"));
-        talk.say("goto 3", "break Count", "until n3.count=2");
-        assertEquals(5, talk.session().position());
-        talk.say("delete", "goto 3", "forget", "break n2.count>=2");
-        assertTrue(talk.say("go 500 1").contains("break 4: n2.count>=2"), talk.say("where"));
+        assertEquals("break 1: Count\nbreak 2: n3.notes", debugger.say("break Count", "break n3.notes"));
+        assertTrue(debugger.say("goto 3", "run").endsWith("break 1: Count"));
+        assertEquals(5, debugger.session().position());
+        assertTrue(debugger.say("step 10").endsWith("break 1: Count"));
+        assertEquals(7, debugger.session().position());
+        assertTrue(debugger.say("run").endsWith("break 2: n3.notes"));
+        assertEquals("   1  Count\n   2  n3.notes", debugger.say("breaks"));
+        assertEquals("   2  n3.notes", debugger.say("delete 1", "breaks"));
+        assertEquals("no breakpoints", debugger.say("delete", "breaks"));
+        debugger.say("goto 3", "break Count", "until n3.count=2");
+        assertEquals(5, debugger.session().position());
+        debugger.say("delete", "goto 3", "forget", "break n2.count>=2");
+        assertTrue(debugger.say("go 500 1").contains("break 4: n2.count>=2"), debugger.say("where"));
     }
 
     @Test
@@ -214,9 +214,9 @@ class CommandsTest {
                 break 1: Cuont
                 there is no message, timer or task of the kind 'Cuont' yet; did you mean Count?\
                  (known: tick, Count, note)\
-                """, talk.say("break Cuont"));
-        assertEquals("break 2: Count", talk.say("break Count"));
-        Talk nothing = new Talk(Counters.upTo(100), "");
+                """, debugger.say("break Cuont"));
+        assertEquals("break 2: Count", debugger.say("break Count"));
+        TestDebugger nothing = new TestDebugger(Counters.upTo(100), "");
         assertEquals("""
                 break 1: Count
                 there is no message, timer or task of the kind 'Count' yet
@@ -228,7 +228,7 @@ class CommandsTest {
 
     @Test
     void aViolationIsAnnouncedOnceWithItsNodes() {
-        Talk broken = new Talk(Counters.upTo(2), Talk.CHAIN);
+        TestDebugger broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN);
         String first = broken.say("run");
         assertTrue(first.endsWith("below violated by n3: a count of 2\n  n3 up count=2 notes=0"), first);
         assertTrue(broken.say("back", "step").endsWith("below violated by n3: a count of 2"));
@@ -243,15 +243,15 @@ class CommandsTest {
                       because of step 7: deliver n2 -> n3 Count{2} #1
                       because of step 6: fire n2 tick #1
                       because of step 2: boot n2\
-                """, talk.say("why step 8"));
-        assertTrue(talk.say("goto 7", "why note").endsWith("because of step 2: boot n2"));
-        assertTrue(talk.say("why step 1").endsWith("no earlier step caused it"));
-        assertTrue(talk.refused("why step 99").contains("there is no step 99"));
+                """, debugger.say("why step 8"));
+        assertTrue(debugger.say("goto 7", "why note").endsWith("because of step 2: boot n2"));
+        assertTrue(debugger.say("why step 1").endsWith("no earlier step caused it"));
+        assertTrue(debugger.refused("why step 99").contains("there is no step 99"));
     }
 
     @Test
     void listMarksWhatComesNextAndWhatCannotHappen() {
-        String said = talk.say("goto 4", "drop 1", "list");
+        String said = debugger.say("goto 4", "drop 1", "list");
         assertTrue(said.endsWith("""
                    5  drop n1 -> n2 Count{1} #1
                 >  -  deliver n1 -> n2 Count{1} #1
@@ -262,20 +262,20 @@ class CommandsTest {
 
     @Test
     void editReportsItsEffectOnLaterEvents() {
-        assertTrue(talk.say("goto 4", "drop 1").endsWith("the rest of the schedule: 1 of 4 events still happens,"
+        assertTrue(debugger.say("goto 4", "drop 1").endsWith("the rest of the schedule: 1 of 4 events still happens,"
                 + " 3 cannot, first 'deliver n1 -> n2 Count{1} #1'; at its end, after step 6, no violation"));
-        assertEquals("4 events removed", talk.say("forget"));
+        assertEquals("4 events removed", debugger.say("forget"));
     }
 
     @Test
     void fairRunsAFairEnd() {
-        assertTrue(talk.say("goto 6", "fair").contains("2 steps followed automatically"), talk.say("where"));
-        assertTrue(talk.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (automatic)"));
+        assertTrue(debugger.say("goto 6", "fair").contains("2 steps followed automatically"), debugger.say("where"));
+        assertTrue(debugger.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (automatic)"));
     }
 
     @Test
     void bootWithoutArgumentsBootsAllNodes() {
-        Talk nothing = new Talk(Counters.upTo(100), "");
+        TestDebugger nothing = new TestDebugger(Counters.upTo(100), "");
         assertEquals(3, nothing.say("boot").lines().filter(l -> l.contains("  boot n")).count());
         assertTrue(nothing.refused("boot").contains("every node has booted"));
     }
@@ -283,43 +283,43 @@ class CommandsTest {
     @Test
     void saveWritesTheScheduleWithoutOverwriting(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("kept.schedule");
-        talk.say("goto 4", "drop 1");
+        debugger.say("goto 4", "drop 1");
         assertEquals("saved 5 events in " + file + ", replayed strictly: no violation",
-                talk.say("save " + file));
+                debugger.say("save " + file));
         List<String> lines = Files.readAllLines(file);
         assertEquals("drop n1 -> n2 Count{1} #1", lines.get(lines.size() - 1));
-        assertTrue(talk.refused("save " + file).contains("exists; choose another name"));
+        assertTrue(debugger.refused("save " + file).contains("exists; choose another name"));
         assertEquals("cannot write '" + folder.resolve("no/where") + "' (there is no folder "
                 + folder.resolve("no")
-                + "); choose another name", talk.refused("save " + folder.resolve("no/where")));
+                + "); choose another name", debugger.refused("save " + folder.resolve("no/where")));
         assertEquals("'" + folder + "' is a folder; name a file like " + folder.resolve("saved.schedule"),
-                talk.refused("save " + folder));
+                debugger.refused("save " + folder));
     }
 
     @Test
     void helpNamesEveryCommandAndEveryEvent() {
-        String help = talk.say("help");
-        for (String word : talk.interpreter().completions("")) {
+        String help = debugger.say("help");
+        for (String word : debugger.interpreter().completions("")) {
             assertTrue(help.contains("  " + word), word);
-            assertFalse(talk.say("help " + word).isEmpty(), word);
+            assertFalse(debugger.say("help " + word).isEmpty(), word);
         }
-        assertEquals("crash n1", talk.say("help crash"));
-        assertTrue(talk.refused("help halp").contains("unknown command 'halp'; did you mean help?"));
+        assertEquals("crash n1", debugger.say("help crash"));
+        assertTrue(debugger.refused("help halp").contains("unknown command 'halp'; did you mean help?"));
     }
 
     @Test
     void tabOffersMatchingCompletions() {
-        talk.say("goto 4");
-        assertTrue(talk.interpreter().completions("").containsAll(List.of("step", "back", "deliver", "crash")));
-        assertTrue(talk.interpreter().completions("until ")
+        debugger.say("goto 4");
+        assertTrue(debugger.interpreter().completions("").containsAll(List.of("step", "back", "deliver", "crash")));
+        assertTrue(debugger.interpreter().completions("until ")
                 .containsAll(List.of("n1", "Count", "note", "n1.count", "violation")));
-        assertEquals(List.of("n1", "n2", "n3"), talk.interpreter().completions("state "));
+        assertEquals(List.of("n1", "n2", "n3"), debugger.interpreter().completions("state "));
     }
 
     @Test
     void commentsAndEmptyLinesDoNothingAndQuitEnds() {
-        assertTrue(talk.interpreter().execute("  # a comment"));
-        assertTrue(talk.interpreter().execute(""));
-        assertFalse(talk.interpreter().execute("quit"));
+        assertTrue(debugger.interpreter().execute("  # a comment"));
+        assertTrue(debugger.interpreter().execute(""));
+        assertFalse(debugger.interpreter().execute("quit"));
     }
 }

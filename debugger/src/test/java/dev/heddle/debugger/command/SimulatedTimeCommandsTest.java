@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.debugger.Counters;
-import dev.heddle.debugger.Talk;
+import dev.heddle.debugger.TestDebugger;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Timing;
 import java.nio.file.Files;
@@ -13,46 +13,47 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SimulatedTimeCommandsTest {
-    private final Talk talk = talk("at 0.12s crash n2\nat 0.21s recover n2\nat 0.5s end");
+    private final TestDebugger debugger = debugger("at 0.12s crash n2\nat 0.21s recover n2\nat 0.5s end");
 
-    private static Talk talk(String schedule) {
-        return new Talk(Counters.upTo(100), schedule, Header.of("counters", 3, 7).withTiming(Timing.SIMULATED));
+    private static TestDebugger debugger(String schedule) {
+        return new TestDebugger(Counters.upTo(100), schedule, Header.of("counters", 3, 7).withTiming(Timing.SIMULATED));
     }
 
     @Test
     void stepsHaveTheirTimes() {
-        assertTrue(talk.say("goto 3", "step").endsWith("   4  at 0.05s fire n1 tick #1\n"
+        assertTrue(debugger.say("goto 3", "step").endsWith("   4  at 0.05s fire n1 tick #1\n"
                 + "      send n1 -> n2 Count{1} #1\n      arm n1 tick #2"));
-        assertTrue(talk.say("pending").contains("n1 -> n2\n   1  Count{1} #1  due at 0.05"), talk.say("pending"));
+        assertTrue(debugger.say("pending").contains("n1 -> n2\n   1  Count{1} #1  due at 0.05"),
+                debugger.say("pending"));
     }
 
     @Test
     void aTimeCanBeReached() {
-        assertTrue(talk.say("until 0.12s").contains("at 0.12s crash n2"));
-        assertTrue(talk.say("back 0.1s").contains("at 0.1s fire"), talk.say("where"));
-        assertTrue(talk.refused("until 9s").contains("no step from here to the end matches '9s'"));
+        assertTrue(debugger.say("until 0.12s").contains("at 0.12s crash n2"));
+        assertTrue(debugger.say("back 0.1s").contains("at 0.1s fire"), debugger.say("where"));
+        assertTrue(debugger.refused("until 9s").contains("no step from here to the end matches '9s'"));
     }
 
     @Test
     void interventionsCanBeAddedAndRemoved() {
-        talk.say("until 0.1s");
-        String said = talk.say("delay n1 -> n2 0.3s");
+        debugger.say("until 0.1s");
+        String said = debugger.say("delay n1 -> n2 0.3s");
         assertTrue(said.contains("at 0.1s delay n1 -> n2 0.3s"), said);
         assertTrue(said.contains("the rest of the schedule: 2 of 3 events still happen"), said);
-        assertEquals("skipped: at 0.12s crash n2", talk.say("skip").lines().findFirst().orElseThrow());
-        assertTrue(talk.say("list all").contains("-  at 0.21s recover n2"), talk.say("list all"));
+        assertEquals("skipped: at 0.12s crash n2", debugger.say("skip").lines().findFirst().orElseThrow());
+        assertTrue(debugger.say("list all").contains("-  at 0.21s recover n2"), debugger.say("list all"));
     }
 
     @Test
     void messagesCannotBeDeliveredEarly() {
-        talk.say("until 0.1s");
-        assertTrue(talk.refused("1").contains("happen when they are due; change that with"));
-        assertTrue(talk.refused("at 0.01s crash n1").contains("it is 0.1s already"));
+        debugger.say("until 0.1s");
+        assertTrue(debugger.refused("1").contains("happen when they are due; change that with"));
+        assertTrue(debugger.refused("at 0.01s crash n1").contains("it is 0.1s already"));
     }
 
     @Test
     void theFuzzerGoesOn(@TempDir Path folder) throws Exception {
-        Talk empty = talk("");
+        TestDebugger empty = debugger("");
         assertEquals(3, empty.session().timeline().size());
         empty.say("goto 3");
         assertTrue(empty.say("go 20 1").startsWith("20 steps chosen with seed 1"));

@@ -41,7 +41,8 @@ final class Chromium implements AutoCloseable {
     private Chromium(Process process, Path profile, String address) {
         this.process = process;
         this.profile = profile;
-        socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(URI.create(address), new Ear()).join();
+        socket = HttpClient.newHttpClient().newWebSocketBuilder()
+                .buildAsync(URI.create(address), new MessageListener()).join();
     }
 
     static Chromium start() throws IOException {
@@ -51,18 +52,18 @@ final class Chromium implements AutoCloseable {
                         "--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        BufferedReader said =
+        BufferedReader message =
                 new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-        String line = said.readLine();
+        String line = message.readLine();
         while (line != null) {
             Matcher matcher = ADDRESS.matcher(line);
             if (matcher.find()) {
-                Thread rest = new Thread(() -> said.lines().forEach(ignored -> { }));
+                Thread rest = new Thread(() -> message.lines().forEach(ignored -> { }));
                 rest.setDaemon(true);
                 rest.start();
                 return new Chromium(process, profile, matcher.group(1));
             }
-            line = said.readLine();
+            line = message.readLine();
         }
         throw new IOException("Chromium ended before it could be talked to");
     }
@@ -94,11 +95,11 @@ final class Chromium implements AutoCloseable {
                 + ",\"method\":\"" + method + "\",\"params\":" + parameters + "}";
         socket.sendText(text, true).join();
         try {
-            Json said = answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-            if (said.has("error")) {
-                throw new IllegalStateException(method + ": " + said.get("error").get("message").text());
+            Json message = answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            if (message.has("error")) {
+                throw new IllegalStateException(method + ": " + message.get("error").get("message").text());
             }
-            return said.get("result");
+            return message.get("result");
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new IllegalStateException(method + " has no answer", e);
         }
@@ -129,19 +130,19 @@ final class Chromium implements AutoCloseable {
     }
 
     /** Receives messages from the browser. */
-    private final class Ear implements WebSocket.Listener {
-        private final StringBuilder heard = new StringBuilder();
+    private final class MessageListener implements WebSocket.Listener {
+        private final StringBuilder buffer = new StringBuilder();
 
         @Override
         public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-            heard.append(part);
+            buffer.append(part);
             if (last) {
-                Json said = Json.parse(heard.toString());
-                heard.setLength(0);
-                if (said.has("id")) {
-                    answers.remove((int) said.get("id").number()).complete(said);
+                Json message = Json.parse(buffer.toString());
+                buffer.setLength(0);
+                if (message.has("id")) {
+                    answers.remove((int) message.get("id").number()).complete(message);
                 } else {
-                    events.add(said);
+                    events.add(message);
                 }
             }
             from.request(1);

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The source tree that the architecture tests inspect. */
-final class House {
+final class SourceTree {
     private static final List<String> SOURCES = List.of(".java", ".aj");
     private static final Pattern MODULE = Pattern.compile(" *<module>(.*)</module>");
 
-    private House() {}
+    private SourceTree() {}
 
     /** Returns the folder of the root pom. */
     static Path root() {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A debugger session on {@link Counters} with captured output. */
-public final class Talk {
+public final class TestDebugger {
     /** A schedule in which n1 raises n2's count to 1, and n2 raises n3's count to 2. */
     public static final String CHAIN = """
             boot n1
@@ -28,15 +28,15 @@ public final class Talk {
     private final Session session;
     private final Interpreter interpreter;
 
-    public Talk(Counters target, String script) {
+    public TestDebugger(Counters target, String script) {
         this(target, script, NetworkKind.FIFO);
     }
 
-    public Talk(Counters target, String script, NetworkKind network) {
+    public TestDebugger(Counters target, String script, NetworkKind network) {
         this(target, script, Header.of("counters", 3, 7).withNetwork(network));
     }
 
-    public Talk(Counters target, String script, Header header) {
+    public TestDebugger(Counters target, String script, Header header) {
         RunOptions options = RunOptions.on(header.network()).withTiming(header.timing());
         Coordinator coordinator =
                 new Coordinator(target, target.invariants(), options.withMaxDeliveries(Long.MAX_VALUE));
@@ -46,8 +46,8 @@ public final class Talk {
     }
 
     /** Returns a session on {@link #CHAIN}. */
-    public static Talk ofChain() {
-        return new Talk(Counters.upTo(100), CHAIN);
+    public static TestDebugger ofChain() {
+        return new TestDebugger(Counters.upTo(100), CHAIN);
     }
 
     public Session session() {

@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Map;
 
 /** The exit code and output of a command run in this JVM. */
-record Ran(int exit, String out, String err) {
+record CliRun(int exit, String out, String err) {
 
     /** Runs the program with the toy target. */
-    static Ran toy(String... arguments) {
+    static CliRun toy(String... arguments) {
         return with(ToyMain.catalog(), ToyMain.freshJvm(), arguments);
     }
 
-    static Ran with(Catalog catalog, FreshJvm jvm, String... arguments) {
+    static CliRun with(Catalog catalog, FreshJvm jvm, String... arguments) {
         return with("", catalog, jvm, arguments);
     }
 
     /** Runs the program with the given standard input. */
-    static Ran with(String input, Catalog catalog, FreshJvm jvm, String... arguments) {
+    static CliRun with(String input, Catalog catalog, FreshJvm jvm, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Environment environment = new Environment(
@@ -41,7 +41,7 @@ record Ran(int exit, String out, String err) {
                 jvm,
                 new Interrupts());
         int exit = Main.run(environment, arguments);
-        return new Ran(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new CliRun(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
     /** Parses standard output as a single JSON object. */
