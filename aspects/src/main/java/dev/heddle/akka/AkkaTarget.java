@@ -14,6 +14,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.invariants.GeneralInvariants;
 import java.util.List;
 import java.util.Set;
 
@@ -92,7 +93,7 @@ public final class AkkaTarget implements Target {
 
     @Override
     public List<Invariant> invariants() {
-        return definition.invariants();
+        return GeneralInvariants.addedTo(definition.invariants());
     }
 
     @Override

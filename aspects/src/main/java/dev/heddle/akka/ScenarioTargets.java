@@ -101,7 +101,7 @@ public final class ScenarioTargets implements TargetFactory {
             WorldOptions.checkNames(target.nodes());
             // Refuses an invalid weight, share or clock skew.
             target.preferences();
-            Stream.concat(target.invariants().stream(), target.optionalInvariants().stream())
+            Stream.concat(Definition.of(scenario).invariants().stream(), target.optionalInvariants().stream())
                     .forEach(invariant -> Hooks.required("the id of " + invariant.getClass().getName(), invariant::id));
             return target;
         } catch (ConfigException e) {

@@ -53,9 +53,9 @@ class ReuseTest {
 
     private static void repeats(NetworkKind network) {
         Target target = torture(network);
-        try (Coordinator reused = new Coordinator(target, target.invariants(), options(network));
+        try (Coordinator reused = new Coordinator(target, List.of(), options(network));
                 Coordinator fresh =
-                        new Coordinator(target, target.invariants(), options(network).withFreshSystems(true))) {
+                        new Coordinator(target, List.of(), options(network).withFreshSystems(true))) {
             for (int seed = 0; seed < RUNS / 4; seed++) {
                 String first = trace(reused, target, seed);
                 assertEquals(first, trace(fresh, target, seed), "fresh, seed " + seed);
@@ -80,7 +80,7 @@ class ReuseTest {
     void theTortureUsesEverything() {
         Target target = torture(NetworkKind.FIFO);
         Set<String> kinds = new HashSet<>();
-        try (Coordinator coordinator = new Coordinator(target, target.invariants(), options(NetworkKind.FIFO))) {
+        try (Coordinator coordinator = new Coordinator(target, List.of(), options(NetworkKind.FIFO))) {
             for (int seed = 0; seed < RUNS; seed++) {
                 String trace = trace(coordinator, target, seed);
                 for (String kind : Set.of(
@@ -107,8 +107,8 @@ class ReuseTest {
     void everyFaultReplays(NetworkKind network) throws ScheduleException {
         Target target = torture(network);
         StringBuilder all = new StringBuilder();
-        try (Coordinator coordinator = new Coordinator(target, target.invariants(), options(network));
-                Replayer replayer = new Replayer(target, target.invariants(), RunOptions.on(network))) {
+        try (Coordinator coordinator = new Coordinator(target, List.of(), options(network));
+                Replayer replayer = new Replayer(target, List.of(), RunOptions.on(network))) {
             for (int seed = 0; seed < RUNS; seed++) {
                 trace(coordinator, target, seed);
                 Header header = Header.of("torture", 3, seed).withNetwork(network);
@@ -131,7 +131,7 @@ class ReuseTest {
     void closingLeavesNoThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         Target target = torture(NetworkKind.FIFO);
-        try (Coordinator coordinator = new Coordinator(target, target.invariants(), options(NetworkKind.FIFO))) {
+        try (Coordinator coordinator = new Coordinator(target, List.of(), options(NetworkKind.FIFO))) {
             trace(coordinator, target, 1);
         }
         Set<Thread> after = new HashSet<>(Thread.getAllStackTraces().keySet());

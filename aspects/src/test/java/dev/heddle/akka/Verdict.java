@@ -20,7 +20,6 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
-import dev.heddle.invariants.GeneralInvariants;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -89,6 +88,6 @@ record Verdict(int exitCode, String report) {
     }
 
     private static Target target(String scenario, Map<String, String> options) {
-        return GeneralInvariants.addedTo(Rig.target(scenario, 1, NetworkKind.FIFO, options));
+        return Rig.target(scenario, 1, NetworkKind.FIFO, options);
     }
 }

@@ -2,7 +2,6 @@ package dev.heddle.cli;
 
 import dev.heddle.harness.fault.Drop;
 import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
@@ -19,6 +18,7 @@ import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.World;
+import dev.heddle.invariants.GeneralInvariants;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,8 +105,8 @@ final class ToyTargets implements TargetFactory {
 
         @Override
         public List<Invariant> invariants() {
-            return List.of(
-                    new Fair(), new Sane(bugs.contains(SENSELESS), bugs.contains(TIRED), bugs.contains(NAMELESS)));
+            return GeneralInvariants.addedTo(List.of(
+                    new Fair(), new Sane(bugs.contains(SENSELESS), bugs.contains(TIRED), bugs.contains(NAMELESS))));
         }
 
         @Override

@@ -28,7 +28,6 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
@@ -233,7 +232,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     private Target target(int nodes) {
-        return GeneralInvariants.addedTo(factory(header.target()).create(header.withNodes(nodes)));
+        return factory(header.target()).create(header.withNodes(nodes));
     }
 
     /** Returns the factory of a bundled target or a test scenario. */

@@ -9,7 +9,6 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.ScheduleException;
-import dev.heddle.invariants.GeneralInvariants;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
@@ -71,9 +70,7 @@ class RaftInvariantsTest {
                 List.of("election-safety", "leader-append-only", "log-matching", "leader-completeness",
                         "state-machine-safety", "durability", "linearizability", "convergence", "no-progress",
                         "no-changed-message", "no-uncaught-exception", "commit-index"),
-                Stream.concat(
-                                GeneralInvariants.addedTo(raft).invariants().stream(),
-                                raft.optionalInvariants().stream())
+                Stream.concat(raft.invariants().stream(), raft.optionalInvariants().stream())
                         .map(Invariant::id).toList());
     }
 }

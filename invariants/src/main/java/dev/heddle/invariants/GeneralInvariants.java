@@ -4,11 +4,11 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.Target;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Invariants for any system of actors, and factories for a scenario's own properties. */
 public final class GeneralInvariants {
@@ -72,8 +72,9 @@ public final class GeneralInvariants {
         return new Eventually(id, property);
     }
 
-    /** Returns the target with the invariants of {@link #all} added to its own. */
-    public static Target addedTo(Target target) {
-        return new WithGeneralInvariants(target);
+    /** Returns a target's own invariants, followed by those of {@link #all} that they lack. */
+    public static List<Invariant> addedTo(List<Invariant> own) {
+        List<String> ids = own.stream().map(Invariant::id).toList();
+        return Stream.concat(own.stream(), all().stream().filter(general -> !ids.contains(general.id()))).toList();
     }
 }

@@ -65,7 +65,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     /** Returns a function from node count to target, for another worker. */
     public IntFunction<Target> anotherOfAnySize() {
         TargetFactory own = source.another();
-        return nodes -> configured(own, header.withNodes(nodes));
+        return nodes -> own.create(header.withNodes(nodes));
     }
 
     /**
@@ -77,7 +77,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
             return Optional.empty();
         }
         try {
-            return Optional.of(configured(source.another(), header.withNodes(nodes).withBugs(List.of())));
+            return Optional.of(source.another().create(header.withNodes(nodes).withBugs(List.of())));
         } catch (IllegalArgumentException | HookError refused) {
             return Optional.empty();
         }
@@ -151,14 +151,10 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
 
     private static Target create(TargetFactory factory, Header header) {
         try {
-            return configured(factory, header);
+            return factory.create(header);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage(), e);
         }
-    }
-
-    private static Target configured(TargetFactory factory, Header header) {
-        return GeneralInvariants.addedTo(factory.create(header));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.heddle.examples.bugs;
 
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.Replayer;
@@ -74,7 +75,10 @@ public final class KnownBugs {
         StrategyFactory strategies = Strategies.all().get(0);
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(target.preferences().timing())
                 .withMaxDeliveries(target.preferences().maxDeliveries());
-        try (Coordinator coordinator = new Coordinator(target, target.invariants(), run)) {
+        // Some scenarios throw exceptions on purpose.
+        List<Invariant> invariants = target.invariants().stream()
+                .filter(invariant -> !invariant.id().equals("no-uncaught-exception")).toList();
+        try (Coordinator coordinator = new Coordinator(target, invariants, run)) {
             for (int i = 0; i < EXECUTIONS; i++) {
                 NumberedExecution execution = new NumberedExecution(SEED, i);
                 Outcome outcome = execution.run(

@@ -22,7 +22,6 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.invariants.linearizability.Linearizability;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.minimizer.Minimizer;
@@ -76,7 +75,7 @@ class BankTest {
     }
 
     private static Target target(int nodes, List<String> bugs) {
-        return GeneralInvariants.addedTo(TARGETS.create(nodes, NetworkKind.FIFO, bugs, new TreeMap<>()));
+        return TARGETS.create(nodes, NetworkKind.FIFO, bugs, new TreeMap<>());
     }
 
     private static CampaignResult fuzz(List<String> bugs, long seed, long executions) {
