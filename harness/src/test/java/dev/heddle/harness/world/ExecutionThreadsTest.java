@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
+import dev.heddle.harness.toy.ToyTask;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -22,16 +23,18 @@ class ExecutionThreadsTest {
 
     /** Returns a message to n1 whose handler sleeps for a second. */
     private ToyMessage nap() {
-        return bench.send("n2", "n1", "nap", () -> {
-            bench.log.add("sleeps");
-            try {
-                bench.world.port().sleep(1_000_000_000L, bench.at("n1"), true);
-                bench.node("n1").disk().write("record");
-                bench.log.add("awake");
-            } finally {
-                bench.log.add("over");
-            }
-        });
+        return bench.send("n2", "n1", "nap", this::sleepAndWrite);
+    }
+
+    private void sleepAndWrite() {
+        bench.log.add("sleeps");
+        try {
+            bench.world.port().sleep(1_000_000_000L, bench.at("n1"), true);
+            bench.node("n1").disk().write("record");
+            bench.log.add("awake");
+        } finally {
+            bench.log.add("over");
+        }
     }
 
     private void run(Runnable... steps) {
@@ -132,7 +135,9 @@ class ExecutionThreadsTest {
     @ParameterizedTest
     @ValueSource(strings = {"crash n1 during %s after write 1", "throw n1 during %s"})
     void aFaultInAHandlerEndsWhenTheHandlerSleeps(String fault) {
-        String delivery = nap().toEvent().line();
+        ToyTask task = new ToyTask(bench.at("n1"), "nap", this::sleepAndWrite);
+        bench.world.port().submit(task);
+        String delivery = task.toEvent().line();
         run(() -> bench.follow(fault.formatted(delivery)),
                 () -> assertEquals(delivery, bench.last()),
                 () -> bench.world.port().enters(),
