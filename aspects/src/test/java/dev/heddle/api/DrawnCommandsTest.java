@@ -57,4 +57,13 @@ class DrawnCommandsTest {
     void aProbeGoesToTheActorThatGetsSuchCommands() {
         assertEquals("/items/first Add[item=1]", shop().probe(0));
     }
+
+    @Test
+    void aStringWithALeadingSlashIsNotAPath() {
+        var chat = node("chat", n -> Props.empty());
+        Commands commands = Scenario.of(chat).clientsSend(chat, rng -> "/join room").definition.commands();
+        String text = commands.next(0, new Rng(1));
+        assertEquals("", commands.receiver(text));
+        assertEquals("/join room", commands.message(text));
+    }
 }

@@ -36,7 +36,9 @@ public final class CommandText {
      */
     public String write(Object command) {
         if (command instanceof String text) {
-            return isPlain(text) && Escapes.escape(text).equals(text) ? text : Expression.quote(text);
+            // In a schedule, a leading slash begins the path of the receiving actor.
+            boolean likePath = text.startsWith("/") && text.contains(" ");
+            return !likePath && isPlain(text) && Escapes.escape(text).equals(text) ? text : Expression.quote(text);
         }
         try {
             CommandWriter writer = new CommandWriter(names, addresses);
