@@ -22,7 +22,7 @@ public final class Draws {
             throw new IllegalArgumentException(
                     "between(" + low + ", " + high + "): the lower bound exceeds the upper bound");
         }
-        return low + rng.nextInt(high - low + 1);
+        return rng.nextBetween(low, high);
     }
 
     /** Returns one of the values. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import akka.actor.Props;
 import dev.heddle.harness.random.Rng;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DrawnCommandsTest {
@@ -65,5 +66,13 @@ class DrawnCommandsTest {
         String text = commands.next(0, new Rng(1));
         assertEquals("", commands.receiver(text));
         assertEquals("/join room", commands.message(text));
+    }
+
+    @Test
+    void drawsFromRangesWithMoreValuesThanAnIntCanCount() {
+        Draws draws = new Draws(new Rng(1), 0);
+        assertTrue(IntStream.range(0, 100).allMatch(i -> draws.between(0, Integer.MAX_VALUE) >= 0));
+        assertEquals(100, IntStream.range(0, 100)
+                .map(i -> draws.between(Integer.MIN_VALUE, Integer.MAX_VALUE)).distinct().count());
     }
 }

@@ -31,7 +31,12 @@ public final class Rng {
         if (bound <= 0) {
             throw new IllegalArgumentException("bound must be positive, was " + bound);
         }
-        return (int) (((nextLong() >>> 32) * bound) >>> 32);
+        return nextBetween(0, bound - 1);
+    }
+
+    /** Returns a uniform number in {@code [low, high]}. The range must not be empty. */
+    public int nextBetween(int low, int high) {
+        return low + (int) (((nextLong() >>> 32) * (1L + high - low)) >>> 32);
     }
 
     /** Returns a uniform number in {@code [0, 1)} with 53 random bits. */
