@@ -21,7 +21,6 @@ final class ClusterSystem extends ScenarioSystem {
     final Database database = new Database();
     final Orchestrator orchestrator;
     private final List<ClusterNode> nodes = new ArrayList<>();
-    private final Texts texts;
 
     ClusterSystem(Definition definition, Config config, ClassLoader loader, World world) {
         super(definition, config, loader, world);
@@ -30,7 +29,6 @@ final class ClusterSystem extends ScenarioSystem {
                     + " fifo network; remove --timing and --network");
         }
         orchestrator = new Orchestrator(world, nodes);
-        texts = new Texts(new ClusterRegistry(definition, world.port(), null));
         PrintedText.capture();
         world.port().log().source(() -> Advice.current() == null ? null : Advice.current().owner());
         world.nodes().forEach(node -> nodes.add(new ClusterNode(this, node)));
@@ -76,8 +74,7 @@ final class ClusterSystem extends ScenarioSystem {
     Message message(Endpoint client, Node node, String text, int operation) {
         ClusterNode receiver = of(node);
         if (receiver.system() == null) {
-            // The node does not listen yet.
-            return new RemoteMessage(client, node.endpoint(), text, texts, false, () -> {});
+            return new LostCommand(client, node.endpoint(), text);
         }
         ClientRef ref = receiver.clients().of(client, operation);
         Envelope envelope = Envelope.apply(contents(text, ref), ref, receiver.system());
@@ -107,5 +104,28 @@ final class ClusterSystem extends ScenarioSystem {
     @Override
     public void close() {
         // A crash of a node leaves nothing to close.
+    }
+
+    /** A command for a node that is not listening. */
+    private static final class LostCommand extends Message {
+        private final String text;
+
+        LostCommand(Endpoint client, Endpoint node, String text) {
+            super(client, node);
+            this.text = text;
+        }
+
+        @Override
+        protected void perform() {}
+
+        @Override
+        protected Message copy() {
+            return new LostCommand(from(), to(), text);
+        }
+
+        @Override
+        protected String describe() {
+            return text;
+        }
     }
 }
