@@ -107,6 +107,7 @@ class UsageTest {
         "audit toy --executions 0             | --executions must be at least 1",
         "audit ../examples/raft/yardsticks/raft-45.schedule --bug none | --bug has no effect on a schedule",
         "audit ../examples/raft/yardsticks/raft-45.schedule --seed 1 | --seed has no effect on a schedule",
+        "audit ../examples/raft/yardsticks/raft-45.schedule --faults all | --faults has no effect on a schedule",
         "debug ../examples/raft/yardsticks/raft-45.schedule --seed 1 | --seed has no effect on a schedule",
         "audit ../examples/raft/yardsticks/raft-45.schedule --classpath-of-build | unknown target 'raft'",
         "list toi                             | unknown target 'toi'; did you mean toy?",

@@ -26,6 +26,8 @@ public final class TargetOptions {
     private static final String NO_BUG = "none";
     public static final int DEFAULT_NODES = 4;
     private static final int MAX_NODES = 1000;
+    private static final List<String> SEARCH_OPTIONS =
+            List.of("--seed", "--strategy", "--faults", "--weights", "--commands", "--max-deliveries");
 
     @Spec
     private CommandSpec spec;
@@ -105,9 +107,9 @@ public final class TargetOptions {
         for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
             String name = option.longestName();
             boolean configures = spec.findOption(name) != null && !name.startsWith("--classpath");
-            if (schedule != null && (configures || name.equals("--seed"))) {
+            if (schedule != null && (configures || SEARCH_OPTIONS.contains(name))) {
                 throw new UsageException(
-                        name + " has no effect on a schedule; remove the option, or edit the schedule's header");
+                        name + " has no effect on a schedule; remove the option, or edit the schedule");
             }
         }
         return schedule;
