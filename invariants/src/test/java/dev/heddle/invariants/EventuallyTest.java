@@ -59,7 +59,7 @@ class EventuallyTest {
         List<Query> queries = List.of(new Query("c1", List.of("n1"), "get"));
         Monitor own = GeneralInvariants.eventually("readable", () -> new FairEndMonitor() {
             @Override
-            public Violation owed(Cluster nodes) {
+            public Violation unmet(Cluster nodes) {
                 return null;
             }
 
