@@ -44,7 +44,7 @@ final class ActorSlot extends NodeSlot implements NodeContext {
         factory = new NodeActor(system.definition.actor(name()), this);
     }
 
-    /** Creates the node's actor, and sends it the waiting watches and its first messages. */
+    /** Creates the node's actor, then sends the deferred watches and the initial messages. */
     void start() {
         begin(controller.port().random().nextLong());
         controller.runStep(this::createActor);

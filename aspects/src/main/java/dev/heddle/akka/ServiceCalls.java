@@ -21,7 +21,7 @@ import scala.concurrent.Promise$;
 /** The calls of actors to stand-ins for external services. Their answers are events. */
 final class ServiceCalls {
     private final SystemController controller;
-    /** The stand-ins with a proxy, which include those that were created outside of the scenario method. */
+    /** The stand-ins that have a proxy, including stand-ins created outside the scenario method. */
     private final Set<StandIn<?>> used = new LinkedHashSet<>();
 
     ServiceCalls(SystemController controller) {

@@ -158,7 +158,7 @@ final class DrawnCommands implements Commands {
                 type -> type == ActorRef.class ? client : new Client(client).typedRef());
     }
 
-    /** Returns a command for a model, which does not look at the client's address. */
+    /** Returns a command without a reply address. */
     @Override
     public Object message(String text) {
         return message(text, Nobody$.MODULE$);

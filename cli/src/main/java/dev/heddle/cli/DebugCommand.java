@@ -110,7 +110,7 @@ final class DebugCommand extends Subcommand {
         }
     }
 
-    /** Opens the terminal. Returns null if there is no usable one. */
+    /** Opens the terminal. Returns null if no terminal is available. */
     private TerminalConsole terminal(Session session) {
         try {
             return Environment.hasTerminal() ? new TerminalConsole(session::interrupt) : null;
@@ -137,7 +137,7 @@ final class DebugCommand extends Subcommand {
         }
     }
 
-    /** Runs the commands from standard input. A mistake ends the session. */
+    /** Runs the commands from standard input. An invalid command ends the session. */
     private void runScript(Interpreter interpreter) {
         Scanner script = new Scanner(environment().in(), StandardCharsets.UTF_8);
         boolean goesOn = true;

@@ -21,14 +21,14 @@ final class Output {
     private Long seed;
     private boolean seedGiven = true;
 
-    /** Reads the options for output from the raw arguments, because they also apply if parsing fails. */
+    /** Reads the output options from the raw arguments, so that the options apply even if parsing fails. */
     Output(PrintStream out, PrintStream err, List<String> arguments) {
         this.out = out;
         this.err = err;
         this.arguments = arguments;
     }
 
-    /** Adds the options for output to a command. */
+    /** Adds the output options to a command. */
     static CommandLine withOptions(Object command) {
         CommandLine line = new CommandLine(command);
         line.getCommandSpec()

@@ -202,8 +202,9 @@ final class Durability extends RaftProperty {
         }
         int voters = members == null ? cluster.size() : members.size();
         int lacking = promise.lacking.cardinality();
-        return !lost || !oneMembership || 2 * lacking < voters ? null : new Violation(ID, lackingNodes(cluster, promise),
-                "majority", lacking + " of " + voters + " lack " + promise.text(cluster));
+        return !lost || !oneMembership || 2 * lacking < voters ? null : new Violation(
+                ID, lackingNodes(cluster, promise), "majority",
+                lacking + " of " + voters + " lack " + promise.text(cluster));
     }
 
     private static List<String> lackingNodes(Cluster cluster, Promise promise) {

@@ -72,7 +72,7 @@ public final class GeneralInvariants {
         return new Eventually(id, property);
     }
 
-    /** Returns a target's own invariants, followed by those of {@link #all} that they lack. */
+    /** Returns a target's invariants, followed by any missing invariants of {@link #all}. */
     public static List<Invariant> addedTo(List<Invariant> own) {
         List<String> ids = own.stream().map(Invariant::id).toList();
         return Stream.concat(own.stream(), all().stream().filter(general -> !ids.contains(general.id()))).toList();

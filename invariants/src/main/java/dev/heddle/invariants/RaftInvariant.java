@@ -24,7 +24,7 @@ record RaftInvariant(String id, String needs, IntFunction<RaftProperty> factory)
 
     private final class RaftMonitor implements Monitor {
 
-        /** Null until a node has shown a {@link RaftView}. */
+        /** The property, or null until a node has a {@link RaftView}. */
         private RaftProperty property;
 
         @Override

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param fields strings, numbers, booleans, maps and lists, sorted by name
  */
 record ResultJson(Map<?, ?> fields) {
-    /** Parses the first line. Some flags make a JVM print more when it exits. */
+    /** Parses the first line only, because some JVM flags print more text at exit. */
     static ResultJson parse(String text) throws IOException {
         try {
             ConfigParseOptions json = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON);

@@ -66,7 +66,7 @@ public final class DistributionOptions {
     }
 
     /**
-     * Runs a campaign, divided as the options say. Returns its exit code.
+     * Runs a campaign with the configured distribution. Returns the exit code.
      *
      * @param classPath the jars and folders of the user's scenario
      */
@@ -93,7 +93,7 @@ public final class DistributionOptions {
         }
     }
 
-    /** Returns true if only a part of the campaign runs, whose result is for {@code merge}. */
+    /** Returns true if this process runs one part of the campaign ({@code --share}). */
     public boolean isPart() {
         return share != null;
     }

@@ -32,7 +32,8 @@ final class FaultDuringDelivery implements Action {
      * @param fault prepares the fault, and later reports whether it happened
      * @param intended returns the event to record if the fault happens
      */
-    FaultDuringDelivery(Pending pending, BiConsumer<World, Consumer<Boolean>> fault, Function<Handover, Event> intended) {
+    FaultDuringDelivery(
+            Pending pending, BiConsumer<World, Consumer<Boolean>> fault, Function<Handover, Event> intended) {
         this.pending = pending;
         this.fault = fault;
         this.intended = intended;

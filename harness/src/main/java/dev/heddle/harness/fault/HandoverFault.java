@@ -35,7 +35,7 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
                 : during().hindrance(world);
     }
 
-    /** The handler may end before the fault, so the world counts the fault only when it happens. */
+    /** Returns true, because the handler may end or sleep first. The world records the fault when it happens. */
     @Override
     default boolean faultFree() {
         return true;

@@ -52,7 +52,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
         return BlockedReason.ofMessage(message(), world);
     }
 
-    /** The fault of a pending message. Creates its event only on request, because that needs the message's text. */
+    /** A fault of a pending message. The event is created lazily, because it needs the message's text. */
     record OnMessage(Message message, Consumer<World> effect, Function<Envelope, Event> event) implements Action {
         @Override
         public void applyTo(World world) {

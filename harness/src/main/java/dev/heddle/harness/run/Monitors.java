@@ -68,7 +68,7 @@ final class Monitors {
 
     private Violation afterStep(int monitor, int acted, boolean eventful) {
         try {
-            // Two call sites see fewer classes each, which lets the JIT compiler inline the frequent one.
+            // Separate call sites see fewer monitor classes, so the JIT compiler can inline the frequent call.
             if (needsEveryStep[monitor]) {
                 return monitors[monitor].afterStep(shown[monitor], acted);
             }

@@ -39,7 +39,7 @@ public interface Event {
         return false;
     }
 
-    /** Returns true if an execution without faults still has none when this event begins. */
+    /** Returns true if the start of this event does not count as a fault. */
     default boolean faultFree() {
         return false;
     }

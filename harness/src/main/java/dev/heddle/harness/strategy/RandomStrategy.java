@@ -100,12 +100,12 @@ final class RandomStrategy implements Strategy {
             busy |= possible && !moves[i].fault();
         }
         if (!busy) {
-            disableIdleMoves();
+            disableWhileBusyMoves();
         }
     }
 
     /** Disables the moves that {@linkplain Move.WhileBusy need a busy system} for this step. */
-    private void disableIdleMoves() {
+    private void disableWhileBusyMoves() {
         for (int i = 0; i < moves.length; i++) {
             if (moves[i].move() instanceof Move.WhileBusy) {
                 chances[i] = 0;

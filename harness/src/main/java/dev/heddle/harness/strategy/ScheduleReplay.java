@@ -97,10 +97,10 @@ public final class ScheduleReplay implements Strategy {
         return action;
     }
 
-    /** Compares the last action with its event: a fault during a delivery may not have happened. */
+    /** Records a divergence if the last action's fault did not happen. */
     private void confirm() {
         if (unconfirmed != null && !unconfirmed.toEvent().equals(events.get(next - 1))) {
-            divergence = new Divergence(next, events.get(next - 1).line(), "the handler ended before the fault",
+            divergence = new Divergence(next, events.get(next - 1).line(), "the step ended before the fault",
                     List.of(unconfirmed.toEvent().line()));
         }
         unconfirmed = null;
@@ -129,7 +129,7 @@ public final class ScheduleReplay implements Strategy {
         return divergence;
     }
 
-    /** Returns the places in the schedule, from 1, of the events skipped so far. */
+    /** Returns the 1-based positions of the events skipped so far. */
     public List<Integer> skipped() {
         return List.copyOf(skipped);
     }

@@ -68,7 +68,7 @@ public final class ExecutionThreads {
         atEndOfStep = action;
     }
 
-    /** Ends the current step, unless a handler that has woken up is about to continue it. */
+    /** Runs the end-of-step action, unless another thread is about to continue the step. */
     void endStep() {
         if (atEndOfStep != null && next == null) {
             Runnable action = atEndOfStep;

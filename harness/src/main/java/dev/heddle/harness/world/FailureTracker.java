@@ -36,7 +36,7 @@ final class FailureTracker {
         faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
     }
 
-    /** Records a fault within a step: in a handler, or the loss of a command whose node is down. */
+    /** Records a fault in a handler, or the loss of a command to a node that is down. */
     void faultHappened() {
         faultFree = false;
     }

@@ -17,7 +17,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     private String text;
     /** The previous message, timer or task of the same counter, or null. */
     Pending previous;
-    /** 0 until the counter has assigned it. */
+    /** The 1-based occurrence, or 0 if not yet assigned. */
     int occurrence;
     /** The position among everything created in the execution. */
     long serial;

@@ -340,9 +340,9 @@ public final class World implements Cluster {
     }
 
     /**
-     * Crashes the receiver of {@code next} if it reaches a point within the current step. Earlier sends stay pending.
+     * Crashes the receiver of {@code next} if its handler reaches the crash point in the current step.
      *
-     * @param happened told at the end of the step whether the node crashed
+     * @param happened called at the end of the step, with true if the node crashed
      */
     public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
         Node node = next.receiver().node();
@@ -362,7 +362,7 @@ public final class World implements Cluster {
     /**
      * Throws an exception instead of running the next handler within the current step.
      *
-     * @param happened told at the end of the step whether the exception was thrown
+     * @param happened called at the end of the step, with true if the exception was thrown
      */
     public void throwInHandler(Consumer<Boolean> happened) {
         failures.inject();

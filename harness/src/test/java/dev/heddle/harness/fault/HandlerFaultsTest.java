@@ -140,7 +140,7 @@ class HandlerFaultsTest {
         assertTrue(bench.log.contains("b is handled"));
     }
 
-    /** A missed fault is recorded as a plain delivery, so invariants must see what they see in the replay. */
+    /** A missed fault is recorded as a plain delivery, so the execution must stay fault-free, like its replay. */
     @ParameterizedTest
     @ValueSource(strings = {"crash n2 during " + DELIVER + " after write 1", "throw n2 during " + DELIVER})
     void missedFaultDoesNotCount(String line) {
@@ -165,7 +165,7 @@ class HandlerFaultsTest {
         bench.apply(replay.choose(bench.world));
         assertNull(replay.choose(bench.world));
         assertEquals(
-                new Divergence(1, line, "the handler ended before the fault", List.of(DELIVER)), replay.divergence());
+                new Divergence(1, line, "the step ended before the fault", List.of(DELIVER)), replay.divergence());
     }
 
     @Test

@@ -52,18 +52,18 @@ final class Chromium implements AutoCloseable {
                         "--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        BufferedReader message =
+        BufferedReader reader =
                 new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-        String line = message.readLine();
+        String line = reader.readLine();
         while (line != null) {
             Matcher matcher = ADDRESS.matcher(line);
             if (matcher.find()) {
-                Thread rest = new Thread(() -> message.lines().forEach(ignored -> { }));
+                Thread rest = new Thread(() -> reader.lines().forEach(ignored -> { }));
                 rest.setDaemon(true);
                 rest.start();
                 return new Chromium(process, profile, matcher.group(1));
             }
-            line = message.readLine();
+            line = reader.readLine();
         }
         throw new IOException("Chromium ended before it could be talked to");
     }
