@@ -107,7 +107,8 @@ final class DrawnCommands implements Commands {
             throw HookError.wrong("a command", "cannot be written to schedules: it has " + text.length()
                     + " characters; use at most " + MAX_LENGTH);
         }
-        return text;
+        // Without quotes, a string such as "/join room" would name a receiver.
+        return receiver(text).isEmpty() ? text : CommandText.quote(text);
     }
 
     /** A command that matches no sample may be sent to any node. */

@@ -66,6 +66,7 @@ class DrawnCommandsTest {
         String text = commands.next(0, new Rng(1));
         assertEquals("", commands.receiver(text));
         assertEquals("/join room", commands.message(text));
+        assertEquals("/my file", commands.response("/my file"));
     }
 
     @Test

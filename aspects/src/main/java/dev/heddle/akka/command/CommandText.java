@@ -36,9 +36,7 @@ public final class CommandText {
      */
     public String write(Object command) {
         if (command instanceof String text) {
-            // In a schedule, a leading slash begins the path of the receiving actor.
-            boolean likePath = text.startsWith("/") && text.contains(" ");
-            return !likePath && isPlain(text) && Escapes.escape(text).equals(text) ? text : Expression.quote(text);
+            return isPlain(text) && Escapes.escape(text).equals(text) ? text : Expression.quote(text);
         }
         try {
             CommandWriter writer = new CommandWriter(names, addresses);
@@ -54,6 +52,11 @@ public final class CommandText {
             throw new IllegalArgumentException(
                     command.getClass().getSimpleName() + " contains itself; use a command without cycles", e);
         }
+    }
+
+    /** Returns the quoted form of a string, which {@link #read} always accepts. */
+    public static String quote(String command) {
+        return Expression.quote(command);
     }
 
     private Object readBack(String text, Function<Class<?>, Object> client) {
