@@ -22,10 +22,12 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Scanner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -139,10 +141,11 @@ final class DebugCommand extends Subcommand {
 
     /** Runs the commands from standard input. An invalid command ends the session. */
     private void runScript(Interpreter interpreter) {
-        Scanner script = new Scanner(environment().in(), StandardCharsets.UTF_8);
+        Iterator<String> script = new BufferedReader(new InputStreamReader(environment().in(), StandardCharsets.UTF_8))
+                .lines().iterator();
         boolean goesOn = true;
-        for (int number = 1; goesOn && script.hasNextLine(); number++) {
-            String line = script.nextLine();
+        for (int number = 1; goesOn && script.hasNext(); number++) {
+            String line = script.next();
             try {
                 goesOn = interpreter.execute(line);
             } catch (DebuggerException e) {
