@@ -50,6 +50,10 @@ public final class Hostile {
     private void at(String here) {
         if (place.equals(here)) {
             action.run();
+            if (action == Misbehavior.LOOP) {
+                // The test has ended and released this thread, which must not loop again.
+                action = Misbehavior.NOTHING;
+            }
         }
     }
 

@@ -6,6 +6,9 @@ import akka.actor.AbstractActor;
 final class Glass extends AbstractActor {
     static final int HOLDS = 3;
 
+    /** The system property that ends a hang. A static field would not reach the class loader under test. */
+    static final String RELEASED = "glass.released";
+
     private final boolean spills;
     private final boolean hangs;
     private int drops;
@@ -25,9 +28,9 @@ final class Glass extends AbstractActor {
     }
 
     private void poured() {
-        long turns = 0;
-        while (hangs && turns >= 0) {
-            turns = turns + 1 & 0xffff;
+        boolean loops = hangs;
+        while (loops) {
+            loops = System.getProperty(RELEASED) == null;
         }
         if (drops < HOLDS || spills) {
             drops++;

@@ -287,8 +287,12 @@ class HeddleTestTest {
 
     @Test
     void aHandlerThatHangsFailsTheTest() {
-        assertHas(only(run(Hangs.class)), TestExecutionResult.Status.FAILED,
-                "rejected: a handler has been running for ", "Glass.poured", "it keeps running", "found.schedule");
+        try {
+            assertHas(only(run(Hangs.class)), TestExecutionResult.Status.FAILED,
+                    "rejected: a handler has been running for ", "Glass.poured", "it keeps running", "found.schedule");
+        } finally {
+            System.setProperty(Glass.RELEASED, "");
+        }
     }
 
     @Test
