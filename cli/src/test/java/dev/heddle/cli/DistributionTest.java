@@ -29,7 +29,8 @@ class DistributionTest {
 
     @Test
     void twoLeadersInOneTermAreFoundSavedVerifiedAndReplayed() throws IOException {
-        CliRun found = heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--json");
+        CliRun found = heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--json",
+                "--no-minimize");
         assertEquals(ExitCode.VIOLATION, found.exit(), found.toString());
         assertEquals("election-safety", ((Map<?, ?>) found.json().get("violation")).get("invariant"));
         assertEquals(true, ((Map<?, ?>) found.json().get("found")).get("verified"));
