@@ -65,7 +65,7 @@ public final class HostileScenarios {
             while (!Thread.currentThread().isInterrupted()) {
                 states.of(counter);
             }
-            return true;
+            throw new IllegalStateException("released after the test");
         }));
         change("a property sleeps for a day", s -> s.always("p", states -> {
             try {
