@@ -81,7 +81,7 @@ final class Texts {
     /** Returns the name of the timer that sends this message, as a snapshot for {@link #text}. */
     Object timerName(Object message) {
         if (message instanceof TimerSchedulerImpl.TimerMsg own) {
-            return state(own.key());
+            return own.key() instanceof Enum || own.key() instanceof String ? own.key() : state(own.key());
         } else if (message instanceof FSM.Timer fsm) {
             return fsm.name();
         } else if (message instanceof ReceiveTimeout) {

@@ -76,7 +76,6 @@ public final class RaftActor extends AbstractActorWithTimers {
             }
             state = started;
             releaseEffects();
-            outbox.clear();
         } catch (StorageException e) {
             stop(e);
         }
@@ -155,7 +154,6 @@ public final class RaftActor extends AbstractActorWithTimers {
         for (Outbox.Ticketed answer : outbox.answers()) {
             clients.answer(answer, after, applied, getSelf());
         }
-        outbox.clear();
         int compactEvery = config.features().compactEvery();
         if (compactEvery > 0 && after.lastApplied() - after.log().baseIndex() >= compactEvery) {
             makeDurable(after, raft.compact(after, applied.snapshot()));
@@ -179,7 +177,6 @@ public final class RaftActor extends AbstractActorWithTimers {
 
     /** Stops this server and discards the step's effects, because the state may be only partially written. */
     private void stop(StorageException reason) {
-        outbox.clear();
         getContext().getSystem().log().error(reason, "{} stops because its storage failed", config.self());
         getContext().stop(getSelf());
     }

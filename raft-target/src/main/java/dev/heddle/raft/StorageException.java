@@ -12,7 +12,8 @@ public class StorageException extends RuntimeException {
         super(message);
     }
 
+    /** Wraps the failure of a device, without a second stack trace. */
     public StorageException(String message, Throwable cause) {
-        super(message, cause);
+        super(message, cause, true, false);
     }
 }

@@ -23,8 +23,13 @@ public record Delay(String from, String to, long micros) implements ExternalActi
     private static final double LONGEST_WITHIN_MICROS = 100_000;
     private static final Move MOVE = new Move.WhileBusy("delay", 0.005, 0.5) {
         @Override
+        public boolean needsSimulatedTime() {
+            return true;
+        }
+
+        @Override
         public int count(World world) {
-            return world.simulated() ? world.size() * world.size() : 0;
+            return world.size() * world.size();
         }
 
         @Override

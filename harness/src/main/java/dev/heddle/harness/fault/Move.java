@@ -46,6 +46,11 @@ public abstract class Move {
         return List.of();
     }
 
+    /** Returns true if the move is never possible without simulated time. */
+    public boolean needsSimulatedTime() {
+        return false;
+    }
+
     /** Returns the number of actions that are possible now. Called at every step. */
     public abstract int count(World world);
 

@@ -37,8 +37,13 @@ interface TimedNodeFault extends NodeAction {
             private static final double LONGEST_MILLIS = 60_000;
 
             @Override
+            public boolean needsSimulatedTime() {
+                return true;
+            }
+
+            @Override
             public int count(World world) {
-                return world.simulated() && hasEffect.test(world) ? world.upCount() : 0;
+                return hasEffect.test(world) ? world.upCount() : 0;
             }
 
             @Override

@@ -24,6 +24,9 @@ final class Monitors {
     /** The cluster that each monitor reads. */
     private final Cluster[] shown;
     private final boolean[] needsEveryStep;
+
+    /** The index after the last monitor that needs every step. */
+    private int endOfEveryStep;
     private int seenClientEvents;
 
     Monitors(List<Invariant> invariants, World world) {
@@ -38,13 +41,16 @@ final class Monitors {
     /** Replaces all monitors by new ones for the next execution. */
     void begin() {
         monitors = new Monitor[invariants.size()];
+        endOfEveryStep = 0;
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
             // ObservedCluster is slow, so use it only until the invariant has had something to check.
             shown[i] = judged[i] ? world : new ObservedCluster(world);
-            needsEveryStep[i] = !judged[i] || !(monitors[i] instanceof EventMonitor);
+            needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
+            endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
-        seenClientEvents = 0;
+        // The first step counts as eventful, so that ObservedCluster learns which data each monitor asks for.
+        seenClientEvents = -1;
     }
 
     /** Returns the first violation that monitors see after a step of a node, or null. */
@@ -52,7 +58,8 @@ final class Monitors {
         int clientEvents = world.clients().size();
         boolean eventful = clientEvents > seenClientEvents || stepFailed();
         seenClientEvents = clientEvents;
-        for (int i = 0; i < monitors.length; i++) {
+        int end = eventful ? monitors.length : endOfEveryStep;
+        for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
             if (violation != null) {
                 return violation;
@@ -72,7 +79,7 @@ final class Monitors {
             if (needsEveryStep[monitor]) {
                 return monitors[monitor].afterStep(shown[monitor], acted);
             }
-            return eventful ? monitors[monitor].afterStep(world, acted) : null;
+            return eventful ? monitors[monitor].afterStep(shown[monitor], acted) : null;
         } catch (Throwable thrown) {
             blame(monitor, thrown);
             return null;

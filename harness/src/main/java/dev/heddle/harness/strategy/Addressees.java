@@ -7,9 +7,11 @@ import java.util.function.Predicate;
 
 /** The nodes that clients send commands to. */
 final class Addressees {
+    private final World world;
     private final List<Node> all;
 
     Addressees(World world, Workload workload) {
+        this.world = world;
         all = world.nodes().stream().filter(node -> workload.addresses(node.name())).toList();
     }
 
@@ -25,6 +27,9 @@ final class Addressees {
 
     /** Returns the number of nodes that are up. */
     int upCount() {
+        if (all.size() == world.size()) {
+            return world.upCount();
+        }
         int count = 0;
         for (int i = 0; i < all.size(); i++) {
             count += all.get(i).up() ? 1 : 0;

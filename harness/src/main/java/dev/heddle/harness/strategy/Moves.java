@@ -86,7 +86,20 @@ final class Moves {
 
     /** Returns true if the move applies to the world's timing model. */
     static boolean exists(Move move, World world) {
-        return world.simulated() ? !ORDER.contains(move) : move != NEXT;
+        return world.simulated() ? !ORDER.contains(move) : move != NEXT && !move.needsSimulatedTime();
+    }
+
+    /**
+     * Returns {@code move.count(world)}. Calls through the constants can be inlined, which saves several virtual calls
+     * in every step.
+     */
+    static int count(Move move, World world) {
+        return move == DELIVER ? DELIVER.count(world)
+                : move == TIMER ? TIMER.count(world)
+                : move == EXPIRED ? EXPIRED.count(world)
+                : move == TASK ? TASK.count(world)
+                : move == NEXT ? NEXT.count(world)
+                : move.count(world);
     }
 
     /** Returns the names of all moves, those of faults last. */

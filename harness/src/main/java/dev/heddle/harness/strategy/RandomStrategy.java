@@ -94,7 +94,7 @@ final class RandomStrategy implements Strategy {
     private void weigh(World world) {
         boolean busy = false;
         for (int i = 0; i < moves.length; i++) {
-            counts[i] = moves[i].move().count(world);
+            counts[i] = Moves.count(moves[i].move(), world);
             boolean possible = counts[i] > 0;
             chances[i] = possible ? moves[i].weight() : 0;
             busy |= possible && !moves[i].fault();

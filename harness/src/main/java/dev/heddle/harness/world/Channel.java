@@ -8,6 +8,7 @@ public final class Channel {
     private final Endpoint from;
     private final Endpoint to;
     private final boolean ordered;
+    private final boolean crossing;
     private Message[] items = new Message[4];
     private int head;
     private int size;
@@ -20,6 +21,7 @@ public final class Channel {
         this.from = from;
         this.to = to;
         this.ordered = ordered;
+        crossing = from.node() != to.node();
     }
 
     public Endpoint from() {
@@ -32,7 +34,7 @@ public final class Channel {
 
     /** Returns true if the channel connects two nodes, false if it is within a node. */
     public boolean crossing() {
-        return from.node() != to.node();
+        return crossing;
     }
 
     /** Returns the number of pending messages. */

@@ -245,7 +245,7 @@ public final class World implements Cluster {
 
     @Override
     public NodeView view(int node) {
-        return views.of(nodes.all().get(node), system);
+        return views.of(node, nodes, system);
     }
 
     @Override

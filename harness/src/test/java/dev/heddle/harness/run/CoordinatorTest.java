@@ -249,10 +249,8 @@ class CoordinatorTest {
         };
         String steps = "boot n1\ncommand c1 -> n1 put 0\nboot n2\ncommand c1 -> n2 put 1\nheal all\n";
         try (Coordinator c = new Coordinator(ToyTarget.of(2, Bug.NONE), List.of(ofClients), FIFO)) {
-            // Steps are skipped only after an execution in which the monitor had something to check.
-            c.run(1, script(steps), StepListener.NONE);
             c.run(1, script(steps), StepListener.NONE);
         }
-        assertEquals(List.of(1, 2), seen);
+        assertEquals(List.of(0, 1, 2), seen);
     }
 }

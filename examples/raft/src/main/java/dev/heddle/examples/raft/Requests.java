@@ -43,14 +43,14 @@ final class Requests {
     }
 
     private static boolean isCommand(String text) {
-        String[] words = text.split(" ", -1);
-        for (String word : words) {
-            if (word.isEmpty()) {
-                return false;
-            }
+        int spaces = 0;
+        for (int at = text.indexOf(' '); at >= 0; at = text.indexOf(' ', at + 1)) {
+            spaces++;
         }
-        return switch (words[0] + "/" + words.length) {
-            case "append/2", "put/3", "cas/4", "delete/2" -> true;
+        return !text.endsWith(" ") && !text.contains("  ") && switch (spaces) {
+            case 1 -> text.startsWith("append ") || text.startsWith("delete ");
+            case 2 -> text.startsWith("put ");
+            case 3 -> text.startsWith("cas ");
             default -> false;
         };
     }
