@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 record StateProperty(String id, Definition scenario, Supplier<Predicate<States>> property) implements Invariant {
     @Override
     public Monitor newMonitor() {
-        return new Watch();
+        return new PropertyMonitor();
     }
 
     @Override
@@ -23,7 +23,7 @@ record StateProperty(String id, Definition scenario, Supplier<Predicate<States>>
         return "a moment at which all nodes that it reads are up";
     }
 
-    private final class Watch implements Monitor {
+    private final class PropertyMonitor implements Monitor {
         private final Predicate<States> holds = property.get();
         private final AnswerHistory history = new AnswerHistory(scenario);
         private boolean judged;

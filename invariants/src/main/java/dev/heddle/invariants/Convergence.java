@@ -54,7 +54,7 @@ record Convergence(Duration stays) implements Invariant {
 
     @Override
     public Monitor newMonitor() {
-        return new Watch();
+        return new ConvergenceMonitor();
     }
 
     @Override
@@ -62,7 +62,7 @@ record Convergence(Duration stays) implements Invariant {
         return Eventually.FAIR_END;
     }
 
-    private final class Watch extends FairEndWatch implements EventMonitor {
+    private final class ConvergenceMonitor extends LivenessMonitor implements EventMonitor {
         private int leader = -1;
         private long term = -1;
         private long sinceNanos;

@@ -20,7 +20,7 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
 
     @Override
     public Monitor newMonitor() {
-        return new Watch(property.get());
+        return new EventuallyMonitor(property.get());
     }
 
     @Override
@@ -28,10 +28,10 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
         return FAIR_END + ", with all nodes started before the first command";
     }
 
-    private static final class Watch extends FairEndWatch {
+    private static final class EventuallyMonitor extends LivenessMonitor {
         private final FairEndMonitor property;
 
-        Watch(FairEndMonitor property) {
+        EventuallyMonitor(FairEndMonitor property) {
             this.property = property;
         }
 

@@ -35,7 +35,7 @@ record NoProgress(Predicate<String> progress) implements Invariant {
 
     @Override
     public Monitor newMonitor() {
-        return new Watch();
+        return new ProgressMonitor();
     }
 
     @Override
@@ -43,7 +43,7 @@ record NoProgress(Predicate<String> progress) implements Invariant {
         return Eventually.FAIR_END + ", and either a probe (Scenario.answersAgain) or no faults";
     }
 
-    private final class Watch extends FairEndWatch implements EventMonitor {
+    private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet answered = new BitSet();
         private int seen;

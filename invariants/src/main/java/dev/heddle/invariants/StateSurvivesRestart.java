@@ -32,10 +32,10 @@ final class StateSurvivesRestart implements Invariant {
 
     @Override
     public Monitor newMonitor() {
-        return new Watch();
+        return new RestartMonitor();
     }
 
-    private static final class Watch implements Monitor {
+    private static final class RestartMonitor implements Monitor {
         /** The last complete state of each node. */
         private final Map<Integer, Stored> last = new HashMap<>();
         private final Set<Integer> crashed = new HashSet<>();

@@ -10,7 +10,7 @@ package dev.heddle.minimizer;
  * @param timeNanos minimizing ends after this time, with the smallest execution so far
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
-    /** Enough for the bundled targets to reach the shortest schedules known, in a few seconds. */
+    /** Takes a few seconds for the bundled targets. More replays rarely give a shorter schedule. */
     public static final long DEFAULT_REPLAYS = 8_000;
 
     public MinimizerOptions {

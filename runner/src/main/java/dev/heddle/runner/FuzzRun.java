@@ -49,7 +49,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             campaign.covering();
         }
         context.control().onStop(campaign::stop);
-        Watch watch = new Watch(campaign);
+        CampaignObserver watch = new CampaignObserver(campaign);
         context.listener().debug("a campaign with strategy " + options.strategy().id() + ", "
                 + Quantity.of(options.jobs(), "worker") + " and " + options.header());
         CampaignResult own = search(campaign, watch);
@@ -70,7 +70,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     }
 
     /** Runs the campaign. Its finds are on disk even if it ends with an error. */
-    private CampaignResult search(Campaign campaign, Watch watch) {
+    private CampaignResult search(Campaign campaign, CampaignObserver watch) {
         try {
             return campaign.run(watch);
         } catch (OverdueException e) {
@@ -196,14 +196,14 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     }
 
     /** Saves finds and reports progress while a campaign runs. */
-    private final class Watch implements Runnable {
+    private final class CampaignObserver implements Runnable {
         private final Campaign campaign;
         private final FindFiles finds = new FindFiles(files);
         private final long startNanos = WallClock.nanos();
         private long nanosToFind;
         private long stopNanos;
 
-        Watch(Campaign campaign) {
+        CampaignObserver(Campaign campaign) {
             this.campaign = campaign;
         }
 

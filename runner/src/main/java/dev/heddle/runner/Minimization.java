@@ -49,7 +49,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * @param number the 0-based index of the find in its run
      */
     public MinimizedFind run(Schedule schedule, int number) {
-        Watch watch = new Watch(schedule, RunFiles.name("minimized", number, ""));
+        ProgressListener watch = new ProgressListener(schedule, RunFiles.name("minimized", number, ""));
         try {
             return saved(watch, minimized(schedule, watch));
         } catch (UnreliableException e) {
@@ -60,7 +60,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         }
     }
 
-    private Minimized minimized(Schedule schedule, Watch watch) {
+    private Minimized minimized(Schedule schedule, ProgressListener watch) {
         boolean longExecutions =
                 target.target().preferences().maxDeliveries() > RunOptions.DEFAULT_MAX_DELIVERIES;
         Minimizer minimizer = new Minimizer(
@@ -84,7 +84,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return terms.distribution().shared(experiment);
     }
 
-    private MinimizedFind saved(Watch watch, Minimized minimized) {
+    private MinimizedFind saved(ProgressListener watch, Minimized minimized) {
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(watch.name + ".schedule", text(smallest, watch.from));
         saveTrace(smallest, watch.name + ".trace");
@@ -121,7 +121,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     }
 
     /** Reports progress, saves the best schedule so far, and notices candidates that hang. */
-    private final class Watch implements MinimizerListener {
+    private final class ProgressListener implements MinimizerListener {
         private final Schedule from;
         private final String name;
         private final List<EngineExperiment> experiments = new CopyOnWriteArrayList<>();
@@ -130,7 +130,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         private Path file;
         private long savedNanos;
 
-        Watch(Schedule from, String name) {
+        ProgressListener(Schedule from, String name) {
             this.from = from;
             this.name = name;
         }

@@ -20,7 +20,7 @@ record MajoritySurvives(String id) implements Invariant {
 
     @Override
     public Monitor newMonitor() {
-        return new Watch();
+        return new MajorityMonitor();
     }
 
     private static final class NodeHistory {
@@ -29,7 +29,7 @@ record MajoritySurvives(String id) implements Invariant {
         DowningDecision downing;
     }
 
-    private final class Watch implements Monitor {
+    private final class MajorityMonitor implements Monitor {
         private NodeHistory[] nodes = {};
         /** True for two nodes that were ever cut off from each other, or differed in reaching a third node. */
         private boolean[][] apart;

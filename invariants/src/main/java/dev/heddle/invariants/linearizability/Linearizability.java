@@ -92,7 +92,7 @@ public final class Linearizability<S> implements Invariant {
 
     @Override
     public Monitor newMonitor() {
-        return new Watch();
+        return new HistoryMonitor();
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class Linearizability<S> implements Invariant {
         }
     }
 
-    private final class Watch implements EventMonitor {
+    private final class HistoryMonitor implements EventMonitor {
         private final Map<String, Part<S>> parts = new HashMap<>();
         private final List<Tracked> operations = new ArrayList<>();
         private int seen;

@@ -69,7 +69,7 @@ final class Measurement {
 
     private Quality measure(Coordinator coordinator, double days) {
         int runs = (int) Math.ceil(days * RUNS_OF_DAY);
-        Watch accuracy = new Watch(true);
+        SuspicionRecorder accuracy = new SuspicionRecorder(true);
         for (int run = 0; run < runs; run++) {
             Outages outages = new Outages(profile, Rng.ofExecution(seed, run));
             List<At> events = new ArrayList<>(outages.of(WATCHER, WATCHED, RUN_NANOS));
@@ -80,7 +80,7 @@ final class Measurement {
         double worst = 0;
         for (int crash = 0; crash < CRASHES; crash++) {
             long at = CRASH_AFTER + crash * SECOND / CRASHES;
-            Watch completeness = new Watch(false);
+            SuspicionRecorder completeness = new SuspicionRecorder(false);
             simulate(coordinator, ~crash, List.of(new At(at, new Crash(WATCHED))), at + NOTICED_AFTER,
                     completeness.begun());
             double seconds = (double) (completeness.sinceNanos(WATCHER) - at) / SECOND;
@@ -109,19 +109,19 @@ final class Measurement {
     }
 
     /** Records suspicions and the times at which they began. */
-    private static final class Watch implements StepListener {
+    private static final class SuspicionRecorder implements StepListener {
         private final boolean wrong;
         private final TreeMap<String, Long> since = new TreeMap<>();
         private long accusations;
         private long wrongNanos;
 
         /** @param wrong true if every suspicion is wrong because no node crashes */
-        Watch(boolean wrong) {
+        SuspicionRecorder(boolean wrong) {
             this.wrong = wrong;
         }
 
         /** Clears all suspicions for the next run, and returns this instance. */
-        Watch begun() {
+        SuspicionRecorder begun() {
             since.clear();
             return this;
         }

@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 
 /** A monitor that records whether its property was checked at a fair end. */
-abstract class FairEndWatch implements FairEndMonitor {
+abstract class LivenessMonitor implements FairEndMonitor {
     private boolean judged;
 
     @Override
