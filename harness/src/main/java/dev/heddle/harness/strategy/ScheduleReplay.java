@@ -91,7 +91,7 @@ public final class ScheduleReplay implements Strategy {
             divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));
         } else if (action == null) {
             skipped.add(next);
-        } else if (strict && !world.simulated() && !(action instanceof Pending)) {
+        } else if (strict && event.delivery() != null && !(action instanceof Pending)) {
             unconfirmed = action;
         }
         return action;

@@ -119,4 +119,17 @@ class SimulatedTimeTest {
             assertEquals(recover.line(), assertInstanceOf(Outcome.Diverged.class, outcome).divergence().expected());
         }
     }
+
+    @Test
+    void aCrashPointThatIsNotReachedIsADivergence() {
+        Schedule schedule = schedule("""
+                at 0s command c1 -> n1 put 1
+                at 0s crash n1 during deliver c1 -> n1 put 1 #1 after write 99
+                at 1s end
+                """);
+        try (Replayer replayer = new Replayer(ToyTarget.of(3, Bug.NONE), List.of(), HEADER)) {
+            Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
+            assertTrue(outcome.toString().contains("the step ended before the fault"), outcome.toString());
+        }
+    }
 }
