@@ -177,10 +177,11 @@ public final class Session {
     /** Inserts events at the position; later events are followed if they are still possible. */
     public void perform(List<Event> events) {
         checkEditable();
-        List<Event> exact = new ArrayList<>(timeline.chosen(position));
+        int kept = lastStepBefore(events.get(0));
+        List<Event> exact = new ArrayList<>(timeline.chosen(kept));
         int before = exact.size();
         exact.addAll(timed() ? events.stream().map(this::timed).toList() : events);
-        List<Event> rest = timeline.remaining(position).stream()
+        List<Event> rest = timeline.remaining(kept).stream()
                 .filter(event -> !exact.get(exact.size() - 1).last() || !event.last())
                 .toList();
         DebugStrategy replay = replayOf(exact, rest);
@@ -191,6 +192,16 @@ public final class Session {
                     + "; 'pending' lists the possible deliveries");
         }
         replace(changed, timed() ? Math.max(0, changed.stepChosen(exact.size()) - position) : events.size());
+    }
+
+    /** Returns the step that a new event follows: the position, unless the event has a later time. */
+    private int lastStepBefore(Event event) {
+        int step = position;
+        while (timed() && step < timeline.size() && timeline.step(step + 1).nanos() < event.atNanos()
+                && !timeline.step(step + 1).event().last()) {
+            step++;
+        }
+        return step;
     }
 
     /** Gives an event the current simulated time, unless it already has a time. */
@@ -261,7 +272,16 @@ public final class Session {
     }
 
     private void follow(List<Event> rest) {
-        replace(execute(replayOf(timeline.chosen(position), rest)), 0);
+        replace(execute(replayOf(rest.isEmpty() ? eventsUpToPosition() : timeline.chosen(position), rest)), 0);
+    }
+
+    /** Returns the events of an execution that ends at the position. */
+    private List<Event> eventsUpToPosition() {
+        List<Event> events = new ArrayList<>(timeline.chosen(position));
+        if (timed() && (events.isEmpty() || !events.get(events.size() - 1).last())) {
+            events.add(timed(new End()));
+        }
+        return events;
     }
 
     /** Repeats the execution; the steps before the position must be the same. */
@@ -332,10 +352,7 @@ public final class Session {
      * @return the schedule; its header names the violation at the end, if there is one
      */
     public Schedule saved() {
-        List<Event> events = new ArrayList<>(timeline.chosen(position));
-        if (timed() && (events.isEmpty() || !events.get(events.size() - 1).last())) {
-            events.add(timed(new End()));
-        }
+        List<Event> events = eventsUpToPosition();
         DebugStrategy replay = replayOf(events, List.of());
         Outcome outcome = executed(replay, StepListener.NONE);
         if (replay.divergedAt() >= 0) {

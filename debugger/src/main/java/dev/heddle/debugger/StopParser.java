@@ -26,7 +26,7 @@ public final class StopParser {
             Event event = word.equals(text) ? null : event(text, session);
             return new Stop(text, (timeline, step) -> event == null
                     ? timeline.step(step).event().line().startsWith(word + " ")
-                    : timeline.step(step).event().equals(event));
+                    : timeline.step(step).event().equals(event) || timeline.step(step).scheduled().equals(event));
         }
         Condition condition = Condition.of(text);
         String subject = condition == null ? text : condition.subject();

@@ -63,4 +63,17 @@ class SimulatedTimeCommandsTest {
         assertTrue(empty.say("save " + file).contains("replayed strictly: no violation"));
         assertTrue(Files.readString(file).startsWith("heddle-schedule 2\n"));
     }
+
+    @Test
+    void laterEventsCanBeRemovedBetweenTwoInterventions() {
+        debugger.say("until 0.1s");
+        assertEquals("3 events removed", debugger.say("forget"));
+    }
+
+    @Test
+    void anEventWithALaterTimeKeepsTheEventsBeforeIt() {
+        debugger.say("until 0.1s", "at 0.3s crash n1", "goto 0");
+        assertTrue(debugger.say("until at 0.21s recover n2").contains("at 0.21s recover n2"));
+        assertTrue(debugger.say("until crash n1").contains("at 0.3s crash n1"));
+    }
 }
