@@ -82,4 +82,9 @@ class VerdictsTest {
         assertEquals(Set.of("no-progress"),
                 Bundled.of(Livelock.class.getName()).campaign(1, 5).tally().undecided().keySet());
     }
+
+    @Test
+    void retriesOfProbesDoNotHideADeadService() {
+        assertInstanceOf(Outcome.Violated.class, Bundled.of(EndlessRetries.class.getName()).replay("at 1s settle 60s"));
+    }
 }

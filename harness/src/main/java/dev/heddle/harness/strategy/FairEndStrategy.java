@@ -27,6 +27,12 @@ public final class FairEndStrategy implements Strategy {
     static final int MAX_DELIVERIES = 20_000;
     private static final int MAX_PERIODIC_DELIVERIES = 200_000;
 
+    /** The number of timers that are each followed by a probe. Unlimited probes would multiply with their retries. */
+    private static final int EAGER_PROBES = 100;
+
+    /** The approximate number of later probes, which are spread over the duration of the fair end. */
+    private static final int SPACED_PROBES = 100;
+
     private final Strategy before;
     private final Workload workload;
     private final BooleanSupplier awaiting;
@@ -37,6 +43,7 @@ public final class FairEndStrategy implements Strategy {
     private int started;
     private int probes;
     private int probesLeft;
+    private long nextProbeNanos;
     private Addressees probed;
     private boolean fair;
 
@@ -108,17 +115,20 @@ public final class FairEndStrategy implements Strategy {
             fair = true;
             return null;
         }
-        if (probe != null && probesLeft > 0) {
+        Timer due = world.fairEnd().dueFirst();
+        long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
+        if (probe != null && probesLeft > 0 && (probes < probed.size() + EAGER_PROBES || dueNanos > nextProbeNanos)) {
+            long overNanos = world.fairEnd().overNanos();
+            nextProbeNanos = Math.min(overNanos, world.nowNanos() + (overNanos - beginNanos) / SPACED_PROBES);
             probesLeft--;
             Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
             return new Command(Workload.PROBER, receiver.name(), probe);
         }
-        Timer due = world.fairEnd().dueFirst();
-        Command query = rounds.before(due == null ? Long.MAX_VALUE : due.deadlineNanos());
+        Command query = rounds.before(dueNanos);
         if (query != null) {
             return query;
         }
-        if (due == null || due.deadlineNanos() > world.fairEnd().overNanos()) {
+        if (dueNanos > world.fairEnd().overNanos()) {
             fair = true;
             return null;
         }
