@@ -106,4 +106,21 @@ class DistributionTest {
             assertTrue(run.out().contains("  bug " + bug + ": "), run.out());
         }
     }
+
+    @Test
+    void replayNamesUndecidedInvariants() throws IOException {
+        Path schedule = Files.writeString(out.resolve("livelock.schedule"), """
+                heddle-schedule 1
+                target: dev.heddle.cases.Livelock
+                nodes: 1
+                network: fifo
+                seed: 1
+
+                boot n1
+                command c1 -> n1 request
+                settle 1s
+                """);
+        CliRun run = heddle("replay", schedule.toString(), "--classpath", "target/test-classes");
+        assertTrue(run.out().contains("undecided because a limit was reached: no-progress"), run.toString());
+    }
 }

@@ -15,6 +15,7 @@ import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A replay of one schedule, on a separate thread.
@@ -32,6 +33,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * @param record the steps of the first run, or null if they were not recorded
      * @param executed the events of the first run, or null if it hung
      * @param differing the number of the earliest run that differs from run 1, or 0
+     * @param undecided the ids of the invariants that reached a limit before they had a verdict
      */
     public record Result(
             Outcome outcome,
@@ -39,14 +41,15 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             long deliveries,
             ExecutionRecord record,
             Schedule executed,
-            int differing) {
+            int differing,
+            Set<String> undecided) {
         /** Returns the result for a target that did something uncontrolled before anything was recorded. */
         public static Result rejected(Outcome.Rejected outcome, long deliveries) {
-            return new Result(outcome, List.of(), deliveries, null, null, 0);
+            return new Result(outcome, List.of(), deliveries, null, null, 0, Set.of());
         }
 
         private Result differing(int run) {
-            return new Result(outcome, skippedEvents, deliveries, record, executed, run);
+            return new Result(outcome, skippedEvents, deliveries, record, executed, run, undecided);
         }
 
         /** Returns the number of events that were not possible. */
@@ -95,7 +98,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         World world = replayer.coordinator().world();
         return new Result(result.outcome(), result.skippedEvents(), world.deliveries(),
                 recorded ? recorder.record() : null,
-                new Schedule(schedule.header(), replayer.coordinator().events()), 0);
+                new Schedule(schedule.header(), replayer.coordinator().events()), 0,
+                replayer.coordinator().undecided().keySet());
     }
 
     private static boolean same(Result a, Result b) {

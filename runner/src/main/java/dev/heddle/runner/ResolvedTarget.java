@@ -121,7 +121,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         List<String> known = new ArrayList<>(usual);
         known.addAll(optional);
         List<String> selected = header.checks().invariants();
-        selected.forEach(id -> Nearest.checked("invariant", id, known));
+        selected.forEach(id -> Nearest.checked("invariant", id, known.stream().distinct().toList()));
         if (!selected.isEmpty()) {
             return selected;
         }

@@ -41,10 +41,13 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
     private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
         String expected = source.schedule().header().violation();
         if (met == null) {
+            String undecided = result.undecided().isEmpty()
+                    ? ""
+                    : "; undecided because a limit was reached: " + String.join(", ", result.undecided());
             return expected.isEmpty()
-                    ? of(source, result, ExitCode.OK, "no violation, and none is recorded")
+                    ? of(source, result, ExitCode.OK, "no violation, and none is recorded" + undecided)
                     : of(source, result, ExitCode.NOT_REPRODUCED,
-                            "the recorded violation (" + expected + ") did not occur");
+                            "the recorded violation (" + expected + ") did not occur" + undecided);
         }
         String what = met.invariant() + ": " + met.detail();
         if (expected.isEmpty()) {
@@ -126,6 +129,9 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
         } else if (result.outcome() instanceof Outcome.Rejected r) {
             lines.addAll(r.uncontrolled().details());
         } else if (exit == ExitCode.DIVERGED) {
+            if (result.differing() == 0) {
+                lines.add("  if you have changed the code, --lenient shows whether the violation still occurs");
+            }
             lines.addAll(suspects("possible causes"));
         }
         lines.addAll(skippedLines());
