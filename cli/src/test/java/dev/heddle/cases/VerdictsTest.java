@@ -87,4 +87,11 @@ class VerdictsTest {
     void retriesOfProbesDoNotHideADeadService() {
         assertInstanceOf(Outcome.Violated.class, Bundled.of(EndlessRetries.class.getName()).replay("at 1s settle 60s"));
     }
+
+    @Test
+    void aLeaderThatIsElectedJustInTimeIsProbed() {
+        Bundled servers = Bundled.of(LateLeader.class.getName());
+        assertInstanceOf(Outcome.Passed.class, servers.replay("at 0s settle 10s"));
+        assertInstanceOf(Outcome.Violated.class, servers.replay("at 0s settle 9s"));
+    }
 }

@@ -27,11 +27,11 @@ public final class FairEndStrategy implements Strategy {
     static final int MAX_DELIVERIES = 20_000;
     private static final int MAX_PERIODIC_DELIVERIES = 200_000;
 
-    /** The number of timers that are each followed by a probe. Unlimited probes would multiply with their retries. */
+    /** The number of initial timers that are each followed by a probe. Each probe can start a retry timer. */
     private static final int EAGER_PROBES = 100;
 
-    /** The approximate number of later probes, which are spread over the duration of the fair end. */
-    private static final int SPACED_PROBES = 100;
+    /** The approximate number of later rounds of probes, which are spread over the duration of the fair end. */
+    private static final int PROBE_ROUNDS = 100;
 
     private final Strategy before;
     private final Workload workload;
@@ -43,7 +43,8 @@ public final class FairEndStrategy implements Strategy {
     private int started;
     private int probes;
     private int probesLeft;
-    private long nextProbeNanos;
+    private boolean timerFired;
+    private long nextRoundNanos;
     private Addressees probed;
     private boolean fair;
 
@@ -117,9 +118,11 @@ public final class FairEndStrategy implements Strategy {
         }
         Timer due = world.fairEnd().dueFirst();
         long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
-        if (probe != null && probesLeft > 0 && (probes < probed.size() + EAGER_PROBES || dueNanos > nextProbeNanos)) {
-            long overNanos = world.fairEnd().overNanos();
-            nextProbeNanos = Math.min(overNanos, world.nowNanos() + (overNanos - beginNanos) / SPACED_PROBES);
+        if (timerFired) {
+            timerFired = false;
+            planProbes(world, dueNanos);
+        }
+        if (probe != null && probesLeft > 0) {
             probesLeft--;
             Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
             return new Command(Workload.PROBER, receiver.name(), probe);
@@ -132,7 +135,18 @@ public final class FairEndStrategy implements Strategy {
             fair = true;
             return null;
         }
-        probesLeft = 1;
+        timerFired = true;
         return due;
+    }
+
+    /** Sets the number of probes before the next timer. A round covers all nodes, since only one of them may answer. */
+    private void planProbes(World world, long dueNanos) {
+        if (probes < probed.size() + EAGER_PROBES) {
+            probesLeft = 1;
+        } else if (dueNanos > nextRoundNanos) {
+            long overNanos = world.fairEnd().overNanos();
+            nextRoundNanos = Math.min(overNanos, world.nowNanos() + (overNanos - beginNanos) / PROBE_ROUNDS);
+            probesLeft = probed.size();
+        }
     }
 }
