@@ -25,6 +25,7 @@ import dev.heddle.runner.process.ExitCode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
@@ -109,6 +110,8 @@ final class DebugCommand extends Subcommand {
             } else {
                 runScript(interpreter);
             }
+        } catch (UncheckedIOException e) {
+            throw new UsageException("cannot read standard input: " + e.getCause().getMessage(), e);
         }
     }
 

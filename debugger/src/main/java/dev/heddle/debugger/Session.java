@@ -176,8 +176,8 @@ public final class Session {
 
     /** Inserts events at the position; later events are followed if they are still possible. */
     public void perform(List<Event> events) {
-        checkEditable();
         int kept = lastStepBefore(events.get(0));
+        checkEditable(kept);
         List<Event> exact = new ArrayList<>(timeline.chosen(kept));
         int before = exact.size();
         exact.addAll(timed() ? events.stream().map(this::timed).toList() : events);
@@ -194,11 +194,11 @@ public final class Session {
         replace(changed, timed() ? Math.max(0, changed.stepChosen(exact.size()) - position) : events.size());
     }
 
-    /** Returns the step that a new event follows: the position, unless the event has a later time. */
+    /** Returns the step after which to insert an event: the position, or the last step before the event's time. */
     private int lastStepBefore(Event event) {
         int step = position;
         while (timed() && step < timeline.size() && timeline.step(step + 1).nanos() < event.atNanos()
-                && !timeline.step(step + 1).event().last()) {
+                && !(event.last() && timeline.step(step + 1).event().last())) {
             step++;
         }
         return step;
@@ -226,7 +226,7 @@ public final class Session {
      * @return the number of steps that the strategy chose
      */
     public int explore(StrategyFactory strategy, long seed, int steps) {
-        checkEditable();
+        checkEditable(position);
         FuzzSettings settings = FreshExecutions.BY_DEFAULT.settings().apply(target);
         Strategy chooser = strategy.create(settings, Rng.ofExecution(seed, 0));
         DebugStrategy replay = timed()
@@ -238,8 +238,8 @@ public final class Session {
         return replay.fuzzedSteps();
     }
 
-    private void checkEditable() {
-        for (Event event : timeline.chosen(position)) {
+    private void checkEditable(int step) {
+        for (Event event : timeline.chosen(step)) {
             if (event.last()) {
                 throw new DebuggerException("after '" + event.line() + "' all steps are automatic; go back before it"
                         + " to change the execution");

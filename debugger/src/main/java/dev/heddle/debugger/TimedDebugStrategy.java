@@ -89,7 +89,13 @@ final class TimedDebugStrategy implements DebugStrategy {
         replay.skipped().forEach(place -> script.add(new TimelineEntry(events.get(place - 1), TimelineEntry.SKIPPED)));
         int reached = replay.reached();
         boolean ended = reached > 0 && At.plain(events.get(reached - 1)) instanceof End;
-        events.subList(ended ? reached - 1 : reached, events.size())
+        if (ended) {
+            // Steps that were added after the end postpone it.
+            long lastNanos = happened.isEmpty() ? 0 : happened.get(happened.size() - 1).nanos();
+            At end = new At(Math.max(lastNanos, events.get(reached - 1).atNanos()), new End());
+            script.add(new TimelineEntry(end, TimelineEntry.NOT_REACHED));
+        }
+        events.subList(reached, events.size())
                 .forEach(event -> script.add(new TimelineEntry(event, TimelineEntry.NOT_REACHED)));
         script.sort(Comparator.comparingLong(entry -> entry.event().atNanos()));
         return List.copyOf(script);

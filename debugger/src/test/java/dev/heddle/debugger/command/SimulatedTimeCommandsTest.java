@@ -76,4 +76,15 @@ class SimulatedTimeCommandsTest {
         assertTrue(debugger.say("until at 0.21s recover n2").contains("at 0.21s recover n2"));
         assertTrue(debugger.say("until crash n1").contains("at 0.3s crash n1"));
     }
+
+    @Test
+    void stepsAfterTheEndPostponeIt() {
+        assertTrue(debugger.say("until crash n2", "forget", "at 0.3s recover n2", "pending").contains("due at"));
+        assertTrue(debugger.say("forget", "go 20 1", "pending").contains("due at"));
+    }
+
+    @Test
+    void noEventCanFollowAFairEnd() {
+        assertTrue(debugger("at 0.1s settle 1s").refused("at 0.3s crash n1").contains("all steps are automatic"));
+    }
 }
