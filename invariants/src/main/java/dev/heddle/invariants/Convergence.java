@@ -22,7 +22,7 @@ import java.util.Set;
  * appended to the log, an entry of the leader's own term must be committed. Without a probe, the existing entries must
  * be committed.
  *
- * <p>In simulated time a probe is always on its way. There it is enough that the leader has committed an entry of its
+ * <p>In simulated time a probe may be in flight. There it is enough that the leader has committed an entry of its
  * term, and that the other members know of one. Latencies must be much shorter than election timeouts (§5.6).
  *
  * <p>In asynchronous time there are no false alarms. At the fair end messages take no time, so an election is over

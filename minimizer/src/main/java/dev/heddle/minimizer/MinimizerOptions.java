@@ -10,7 +10,7 @@ package dev.heddle.minimizer;
  * @param timeNanos minimizing ends after this time, with the smallest execution so far
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
-    /** Takes a few seconds for the bundled targets. More replays rarely give a shorter schedule. */
+    /** The default budget: a few seconds for the bundled targets. More replays rarely give a shorter schedule. */
     public static final long DEFAULT_REPLAYS = 8_000;
 
     public MinimizerOptions {

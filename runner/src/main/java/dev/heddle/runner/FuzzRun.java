@@ -49,35 +49,35 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             campaign.covering();
         }
         context.control().onStop(campaign::stop);
-        CampaignObserver watch = new CampaignObserver(campaign);
+        CampaignObserver observer = new CampaignObserver(campaign);
         context.listener().debug("a campaign with strategy " + options.strategy().id() + ", "
                 + Quantity.of(options.jobs(), "worker") + " and " + options.header());
-        CampaignResult own = search(campaign, watch);
+        CampaignResult own = search(campaign, observer);
         Tally total =
                 context.control().stopRequested() ? own.tally() : plan.distribution().total(own.tally());
         context.listener().debug("the campaign ended: " + own.ending() + ", "
                 + Quantity.of(own.tally().executions(), "execution"));
         own.finds().forEach(find -> context.listener().debug(
                 "execution " + find.execution() + ": " + FindFiles.summary(find)));
-        List<SavedFind> finds = verified(watch.finds.save(own.finds()));
+        List<SavedFind> finds = verified(observer.finds.save(own.finds()));
         finds.forEach(context.listener()::found);
         finds = minimized(finds);
         // Add the head start of any process that began this campaign earlier.
-        long nanosToFind = (watch.nanosToFind > 0 ? watch.nanosToFind : own.tally().nanos())
+        long nanosToFind = (observer.nanosToFind > 0 ? observer.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
                 unchecked(total), finds, pages(finds));
     }
 
     /** Runs the campaign. Its finds are on disk even if it ends with an error. */
-    private CampaignResult search(Campaign campaign, CampaignObserver watch) {
+    private CampaignResult search(Campaign campaign, CampaignObserver observer) {
         try {
-            return campaign.run(watch);
+            return campaign.run(observer);
         } catch (OverdueException e) {
             return new CampaignResult(CampaignResult.Ending.STOPPED, campaign.finds(), campaign.tally());
         } catch (Throwable e) {
             campaign.stop();
-            watch.finds.save(campaign.finds()).stream().map(SavedFind::schedule).filter(Objects::nonNull)
+            observer.finds.save(campaign.finds()).stream().map(SavedFind::schedule).filter(Objects::nonNull)
                     .forEach(file -> context.listener().note("found before the following error: " + file));
             if (e.getCause() instanceof UsageException refused) {
                 throw refused;

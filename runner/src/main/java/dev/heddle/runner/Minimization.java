@@ -49,27 +49,27 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * @param number the 0-based index of the find in its run
      */
     public MinimizedFind run(Schedule schedule, int number) {
-        ProgressListener watch = new ProgressListener(schedule, RunFiles.name("minimized", number, ""));
+        ProgressListener progress = new ProgressListener(schedule, RunFiles.name("minimized", number, ""));
         try {
-            return saved(watch, minimized(schedule, watch));
+            return saved(progress, minimized(schedule, progress));
         } catch (UnreliableException e) {
             int exit = e.absent() ? ExitCode.NOT_REPRODUCED : ExitCode.DIVERGED;
             return MinimizedFind.refused(new Refusal(exit, e.getMessage(), null), null);
         } catch (UncontrolledException e) {
-            return MinimizedFind.refused(Refusal.rejected(e.behavior()), watch.saveBest());
+            return MinimizedFind.refused(Refusal.rejected(e.behavior()), progress.saveBest());
         }
     }
 
-    private Minimized minimized(Schedule schedule, ProgressListener watch) {
+    private Minimized minimized(Schedule schedule, ProgressListener progress) {
         boolean longExecutions =
                 target.target().preferences().maxDeliveries() > RunOptions.DEFAULT_MAX_DELIVERIES;
         Minimizer minimizer = new Minimizer(
-                () -> experiment(watch.experiments), Passes.all(terms.faults()),
-                longExecutions ? terms.options().briefly() : terms.options(), watch);
+                () -> experiment(progress.experiments), Passes.all(terms.faults()),
+                longExecutions ? terms.options().briefly() : terms.options(), progress);
         context.control().onStop(minimizer::stop);
         try {
             Minimized minimized = minimizer.run(schedule);
-            watch.best = minimized.execution();
+            progress.best = minimized.execution();
             return minimized;
         } catch (UncontrolledException e) {
             minimizer.stop();
@@ -84,19 +84,19 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return terms.distribution().shared(experiment);
     }
 
-    private MinimizedFind saved(ProgressListener watch, Minimized minimized) {
+    private MinimizedFind saved(ProgressListener progress, Minimized minimized) {
         Execution smallest = minimized.execution();
-        Path file = files.saveSchedule(watch.name + ".schedule", text(smallest, watch.from));
-        saveTrace(smallest, watch.name + ".trace");
+        Path file = files.saveSchedule(progress.name + ".schedule", text(smallest, progress.from));
+        saveTrace(smallest, progress.name + ".trace");
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
-            others.add(new MinimizedFind.Other(other, files.saveNext("other", text(other, watch.from))));
+            others.add(new MinimizedFind.Other(other, files.saveNext("other", text(other, progress.from))));
         }
         if (file == null || context.control().stopRequested()) {
             return new MinimizedFind(minimized, file, others, Verification.NONE, null);
         }
         RunContext.Verified verified =
-                context.verify(file, recorded(smallest), "unverified-" + watch.name + ".schedule", files,
+                context.verify(file, recorded(smallest), "unverified-" + progress.name + ".schedule", files,
                 target);
         return new MinimizedFind(minimized, verified.file(), others, verified.result(), null);
     }

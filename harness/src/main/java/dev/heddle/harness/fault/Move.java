@@ -46,7 +46,7 @@ public abstract class Move {
         return List.of();
     }
 
-    /** Returns true if the move is never possible without simulated time. */
+    /** Returns true if the move requires simulated time. */
     public boolean needsSimulatedTime() {
         return false;
     }

@@ -49,7 +49,7 @@ final class Monitors {
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
-        // The first step counts as eventful, so that ObservedCluster learns which data each monitor asks for.
+        // Call every monitor after the first step, so that ObservedCluster records which data it reads.
         seenClientEvents = -1;
     }
 

@@ -39,7 +39,7 @@ public interface Event {
         return false;
     }
 
-    /** Returns true if the start of this event does not count as a fault. */
+    /** Returns true if this event is not a fault, or if its fault is recorded only when it happens. */
     default boolean faultFree() {
         return false;
     }

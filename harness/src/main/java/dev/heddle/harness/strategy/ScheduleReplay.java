@@ -101,7 +101,7 @@ public final class ScheduleReplay implements Strategy {
     private void confirm() {
         if (unconfirmed != null && !unconfirmed.toEvent().equals(events.get(next - 1))) {
             divergence = new Divergence(next, events.get(next - 1).line(), "the step ended before the fault",
-                    List.of(unconfirmed.toEvent().line()));
+                    unconfirmed instanceof At.Intervention ? List.of() : List.of(unconfirmed.toEvent().line()));
         }
         unconfirmed = null;
     }

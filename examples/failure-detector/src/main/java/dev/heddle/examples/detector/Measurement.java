@@ -93,12 +93,12 @@ final class Measurement {
                 total / CRASHES, worst);
     }
 
-    private void simulate(Coordinator coordinator, long run, List<At> events, long endNanos, StepListener watch) {
+    private void simulate(Coordinator coordinator, long run, List<At> events, long endNanos, StepListener listener) {
         List<Event> schedule = new ArrayList<>();
         events.stream().filter(event -> event.nanos() < endNanos).sorted(Comparator.comparingLong(At::nanos))
                 .forEach(schedule::add);
         schedule.add(new At(endNanos, new End()));
-        coordinator.run(NodeRandom.seedOfExecution(seed, run), ScheduleReplay.strict(schedule), watch);
+        coordinator.run(NodeRandom.seedOfExecution(seed, run), ScheduleReplay.strict(schedule), listener);
     }
 
     private static boolean suspects(NodeView view) {
