@@ -70,6 +70,7 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {
             throw new UsageException(faulty.error().getMessage(), faulty.error());
         }
+        result.undecided().forEach(id -> FuzzCase.NOTES.note(file + ": " + id + " is undecided (a limit was reached)"));
     }
 
     private static List<String> details(Divergence divergence) {

@@ -30,7 +30,7 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
             "Usual reasons: state in static fields, or iteration over a Set.of or HashSet. 'heddle audit' finds the"
                     + " reason.");
 
-    private static final RunListener NOTES = new RunListener() {
+    static final RunListener NOTES = new RunListener() {
         @Override
         public void note(String message) {
             System.err.println("heddle: " + message);
