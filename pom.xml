@@ -25,6 +25,7 @@
     <module>minimizer</module>
     <module>report</module>
     <module>debugger</module>
+    <module>loading</module>
     <module>aspects</module>
     <module>runner</module>
     <module>junit</module>
@@ -164,6 +165,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-loading</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

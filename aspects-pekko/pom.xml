@@ -37,16 +37,16 @@
       <artifactId>heddle-invariants</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-loading</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.aspectj</groupId>
       <artifactId>aspectjrt</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.aspectj</groupId>
-      <artifactId>aspectjweaver</artifactId>
     </dependency>
     <!-- Provided: whoever uses this module brings the Pekko under test, of either Scala version. -->
     <dependency>
@@ -176,11 +176,8 @@
                 <!-- Files may have been removed from the originals. Those that stay keep their time, and are not compiled again. -->
                 <delete dir="${translated}" quiet="true"/>
                 <copy todir="${translated}" encoding="UTF-8" preservelastmodified="true">
-                  <fileset dir="${project.basedir}/../aspects/src/main" excludes="java/dev/heddle/loading/**"/>
+                  <fileset dir="${project.basedir}/../aspects/src/main"/>
                   <filterchain refid="pekko"/>
-                </copy>
-                <copy todir="${translated}" preservelastmodified="true">
-                  <fileset dir="${project.basedir}/../aspects/src/main" includes="java/dev/heddle/loading/**"/>
                 </copy>
                 <copy todir="${translated}/test" encoding="UTF-8" preservelastmodified="true">
                   <fileset dir="${project.basedir}/../aspects/src/test/java"

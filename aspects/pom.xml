@@ -25,12 +25,12 @@
       <artifactId>heddle-invariants</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.aspectj</groupId>
-      <artifactId>aspectjrt</artifactId>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-loading</artifactId>
     </dependency>
     <dependency>
       <groupId>org.aspectj</groupId>
-      <artifactId>aspectjweaver</artifactId>
+      <artifactId>aspectjrt</artifactId>
     </dependency>
     <!-- Provided: whoever uses this module brings the Akka under test, of either Scala version. -->
     <dependency>

@@ -1,12 +1,10 @@
 package dev.heddle.loading;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,18 +20,6 @@ class LoadingErrorsTest {
 
     @TempDir
     Path folder;
-
-    @Test
-    void namesAMissingEntry() {
-        assertRefused("there is no", () -> TestClassPath.open(List.of(folder.resolve("nowhere.jar"))));
-    }
-
-    @Test
-    void namesAnEntryThatIsNoJar() throws IOException {
-        Path text = Files.writeString(folder.resolve("notes.jar"), "not a jar");
-
-        assertRefused("neither a folder of classes nor a jar", () -> TestClassPath.open(List.of(text)));
-    }
 
     @Test
     void namesTheNearestScenarioAndNoOtherClass() {
@@ -62,35 +48,6 @@ class LoadingErrorsTest {
     }
 
     @Test
-    void refusesAnAkkaItDoesNotKnow() throws IOException {
-        writeClass(Library.AKKA.mainClass(), sampleBytes());
-        Files.writeString(folder.resolve("version.conf"), "akka.version = \"2.5.32\"\n");
-
-        assertRefused("Akka 2.5.32", () -> TestClassPath.open(List.of(folder)));
-    }
-
-    @Test
-    void refusesAPekkoItDoesNotKnow() throws IOException {
-        writeClass(Library.PEKKO.mainClass(), sampleBytes());
-        Files.writeString(folder.resolve("version.conf"), "pekko.version = \"2.0.0\"\n");
-
-        assertRefused("is not supported: use Pekko 1.0.3 or a later 1.x", () -> TestClassPath.open(List.of(folder)));
-    }
-
-    @Test
-    void takesTheLibraryThatTheApiLinksToIfThereAreTwo() throws IOException {
-        writeClass(Library.AKKA.mainClass(), sampleBytes());
-        writeClass(Library.PEKKO.mainClass(), sampleBytes());
-        assertRefused("has both Akka (" + folder, () -> TestClassPath.open(List.of(folder)));
-
-        writeClass("dev/heddle/api/NodeContext.class",
-                emptyClass("dev/heddle/api/NodeContext", "org/apache/pekko/actor/ActorRef"));
-        try (ClassPath classPath = ClassPath.open(List.of(folder))) {
-            assertEquals(Library.PEKKO, Library.on(classPath));
-        }
-    }
-
-    @Test
     void refusesAnAkkaThatTheAspectsDoNotFit() throws IOException {
         writeClass("akka/dispatch/Dispatcher.class",
                 emptyClass("akka/dispatch/Dispatcher", "akka/dispatch/MessageDispatcher"));
@@ -98,17 +55,6 @@ class LoadingErrorsTest {
         try (TargetClassPath opened = TestClassPath.open(with(folder, TestClassPath.newestAkka()))) {
             assertRefused("do not fit", () -> opened.load("akka.dispatch.Dispatcher"));
         }
-    }
-
-    @Test
-    void parsesAClassPathLikeTheJavaCommand() throws IOException {
-        Files.createFile(folder.resolve("b.jar"));
-        Files.createFile(folder.resolve("a.jar"));
-        Files.createFile(folder.resolve("readme.txt"));
-
-        assertEquals(List.of(Path.of("x"), folder.resolve("a.jar"), folder.resolve("b.jar")),
-                TargetClassPath.parseClassPath("x" + File.pathSeparator + folder + "/*"));
-        assertRefused("cannot list", () -> TargetClassPath.parseClassPath("no-such-folder/*"));
     }
 
     private static byte[] sampleBytes() throws IOException {

@@ -51,7 +51,7 @@ class TargetClassPathTest {
     void isolatesAkkaDependentClassesAndSharesTheRest() throws Exception {
         try (TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(TestClassPath.newestAkka()))) {
             for (String own : List.of("akka.actor.ActorRef", "scala.Option", "dev.heddle.akka.ControlledDispatcher",
-                    TargetClassPath.aspects(getClass().getClassLoader()).get(0), "org.slf4j.Logger",
+                    Aspects.of(Library.AKKA, getClass().getClassLoader()).names().get(0), "org.slf4j.Logger",
                     "dev.heddle.sample.Delivery")) {
                 assertSame(opened.loader(), opened.load(own).getClassLoader(), own);
             }

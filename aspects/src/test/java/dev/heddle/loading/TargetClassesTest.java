@@ -88,6 +88,19 @@ class TargetClassesTest {
         assertTrue(totalSize() < size * 1.1, "Akka was woven again: " + size + " bytes, now " + archives());
     }
 
+    @Test
+    void areWovenAgainIfTheAspectsChange() throws IOException {
+        for (String version : List.of("older", "newer")) {
+            Path adapter = folder.resolve(version);
+            writeSample(adapter, version);
+            try (ClassPath akka = ClassPath.open(TestClassPath.newestAkka())) {
+                new TargetClasses(akka, new Aspects(List.of(), adapter), name -> null, folder.resolve("cache"))
+                        .find("scala.Option");
+            }
+        }
+        assertEquals(2, archives().size());
+    }
+
     /** Uses a library call that blocks or not, depending on a supertype in the application's folder. */
     @Test
     void dependOnSupertypesElsewhereOnTheClassPath() throws Exception {
@@ -112,10 +125,10 @@ class TargetClassesTest {
     private boolean isAdvised(List<Path> classPath) {
         ClassPath opened = ClassPath.open(classPath);
         try {
-            List<String> aspects = TargetClassPath.aspects(getClass().getClassLoader());
+            Aspects aspects = Aspects.of(Library.AKKA, getClass().getClassLoader());
             ClassArchive.Stored worker = new TargetClasses(opened, aspects, name -> {
                 byte[] own = opened.read(name + ".class");
-                return own == null ? TargetClassPath.bytesOf(getClass().getClassLoader(), name + ".class") : own;
+                return own == null ? Resources.bytes(getClass().getClassLoader(), name + ".class") : own;
             }, folder.resolve("cache")).find("lib.Worker");
             String text = new String(worker.buffer(), worker.offset(), worker.length(), StandardCharsets.ISO_8859_1);
             return text.contains("dev/heddle/aspects/BlockingCalls");

@@ -38,7 +38,7 @@ class DependencyTest {
     void theClassesAreFound() {
         for (String module : List.of("dev.heddle.harness", "dev.heddle.raft", "dev.heddle.invariants",
                 "dev.heddle.minimizer", "dev.heddle.report", "dev.heddle.debugger", "dev.heddle.akka",
-                "dev.heddle.runner", "dev.heddle.examples.raft", "dev.heddle.cli")) {
+                "dev.heddle.loading", "dev.heddle.runner", "dev.heddle.examples.raft", "dev.heddle.cli")) {
             assertTrue(CLASSES.stream().anyMatch(c -> c.getPackageName().startsWith(module)), module);
         }
     }
@@ -76,6 +76,15 @@ class DependencyTest {
         }
     }
 
+    /** The parent loader defines these classes, and may not see the Akka under test. */
+    @Test
+    void classLoadingDependsOnTheEngineAndTheWeaverOnly() {
+        classes().that().resideInAPackage("dev.heddle.loading..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage(
+                        "dev.heddle.loading..", "dev.heddle.harness..", "org.aspectj..", "aj.org..", "java.."))
+                .check(CLASSES);
+    }
+
     @Test
     void theRaftDoesNotKnowThatItIsTested() {
         classes().that().resideInAPackage("dev.heddle.raft..")
@@ -86,8 +95,7 @@ class DependencyTest {
 
     @Test
     void theAdapterDoesNotKnowTheTargetsNorTheCommandLine() {
-        noClasses().that().resideInAnyPackage(
-                        "dev.heddle.akka..", "dev.heddle.aspects..", "dev.heddle.api..", "dev.heddle.loading..")
+        noClasses().that().resideInAnyPackage("dev.heddle.akka..", "dev.heddle.aspects..", "dev.heddle.api..")
                 .should().dependOnClassesThat(resideInAnyPackage(
                         "dev.heddle.raft..", "dev.heddle.examples..", "dev.heddle.cli.."))
                 .check(CLASSES);

@@ -17,14 +17,14 @@ class WovenClassesTest {
 
     @Test
     void everyAdvisedClassPassesTheTableOfJoinPoints() {
-        Set<String> aspects = TargetClassPath.aspects(getClass().getClassLoader()).stream()
+        Set<String> aspects = Aspects.of(Library.AKKA, getClass().getClassLoader()).names().stream()
                 .map(name -> name.replace('.', '/')).collect(Collectors.toSet());
         Set<String> advised = new TreeSet<>();
         Set<String> missed = new TreeSet<>();
         try (ClassPath originals = ClassPath.open(originals())) {
             JoinPoints joinPoints = new JoinPoints(name -> originals.read(name + ".class"));
             for (String name : originals.classNames().map(name -> name.replace('.', '/')).toList()) {
-                byte[] woven = TargetClassPath.bytesOf(getClass().getClassLoader(), name + ".class");
+                byte[] woven = Resources.bytes(getClass().getClassLoader(), name + ".class");
                 if (ClassFile.read(woven, aspects::contains).mentionsMarker()) {
                     advised.add(name);
                     if (!joinPoints.mayOccurIn(name, JoinPoints.read(name, originals.read(name + ".class")))) {

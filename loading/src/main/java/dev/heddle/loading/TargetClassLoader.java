@@ -36,7 +36,8 @@ final class TargetClassLoader extends ClassLoader {
         super("heddle", parent);
         this.classPath = classPath;
         this.library = library;
-        this.classes = new TargetClasses(classPath, TargetClassPath.aspects(parent), this::classBytes, cache);
+        Aspects aspects = Aspects.of(library == null ? Library.AKKA : library, parent);
+        this.classes = new TargetClasses(classPath, aspects, this::classBytes, cache);
     }
 
     @Override
@@ -141,7 +142,7 @@ final class TargetClassLoader extends ClassLoader {
     }
 
     private byte[] parentBytes(String resource) {
-        return TargetClassPath.bytesOf(getParent(), resource);
+        return Resources.bytes(getParent(), resource);
     }
 
     @Override

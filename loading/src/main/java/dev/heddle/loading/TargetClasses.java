@@ -1,14 +1,15 @@
 package dev.heddle.loading;
 
 import dev.heddle.harness.world.World;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.aspectj.weaver.bcel.BcelWeaver;
 
 /**
@@ -22,6 +23,11 @@ import org.aspectj.weaver.bcel.BcelWeaver;
  */
 final class TargetClasses {
 
+    /** One class from each jar, other than the adapter, whose code weaves or is called by woven classes. */
+    private static final List<Class<?>> WEAVING_CODE = List.of(TargetClasses.class, World.class, BcelWeaver.class);
+    /** The checksums of Heddle's own jars and folders, which are computed once for each process. */
+    private static final Map<Path, String> OWN_CHECKSUMS = new ConcurrentHashMap<>();
+
     private final ClassPath classPath;
     private final Set<String> folderClasses = new HashSet<>();
     private final Set<String> folderPackages = new TreeSet<>();
@@ -32,11 +38,10 @@ final class TargetClasses {
     private volatile boolean jarsSeeFolders;
 
     /**
-     * @param aspects the aspects' class names
      * @param classBytes returns the unwoven bytes of a class by its name with slashes, or null
      * @param cache the folder for archives, or null to keep classes in memory only
      */
-    TargetClasses(ClassPath classPath, List<String> aspects, Function<String, byte[]> classBytes, Path cache) {
+    TargetClasses(ClassPath classPath, Aspects aspects, Function<String, byte[]> classBytes, Path cache) {
         this.classPath = classPath;
         classPath.entries().stream().filter(ClassPathEntry.Folder.class::isInstance)
                 .flatMap(ClassPathEntry::classes)
@@ -45,16 +50,16 @@ final class TargetClasses {
                     folderPackages.add(packageOf(resource));
                 });
         Path folder = classPath.isEmpty() ? null : cache;
-        String jars = folder == null ? "" : checksumOfJars();
+        String jars = folder == null ? "" : checksumOfJars(aspects);
         ofJars = ClassArchive.open(CacheFolder.file(folder, jars));
         ofFolders = ClassArchive.open(CacheFolder.file(folder, folder == null ? "" : checksumOfAll(jars)));
-        jarWeaver = new ClassWeaver(aspects, name -> {
+        jarWeaver = new ClassWeaver(aspects.names(), name -> {
             if (folderPackages.contains(packageOf(name))) {
                 jarsSeeFolders = true;
             }
             return classBytes.apply(name);
         }, (name, original, woven) -> archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven));
-        folderWeaver = new ClassWeaver(aspects, classBytes,
+        folderWeaver = new ClassWeaver(aspects.names(), classBytes,
                 (name, original, woven) -> ofFolders.add(name, ClassArchive.Stored.GENERATED, woven));
     }
 
@@ -94,10 +99,12 @@ final class TargetClasses {
     }
 
     /** Returns the checksum of the JDK, Heddle and the jars. For folders, only positions and package names count. */
-    private String checksumOfJars() {
+    private String checksumOfJars(Aspects aspects) {
         Checksum sum = new Checksum()
-                .add(Runtime.version().toString()).add(System.getProperty("java.vm.vendor"))
-                .add(Heddle.CHECKSUM);
+                .add(Runtime.version().toString()).add(System.getProperty("java.vm.vendor"));
+        Stream.concat(Stream.of(aspects.location()), WEAVING_CODE.stream().map(TargetClasses::locationOf))
+                .distinct()
+                .forEach(location -> sum.add(OWN_CHECKSUMS.computeIfAbsent(location, TargetClasses::checksumOf)));
         for (ClassPathEntry entry : classPath.entries()) {
             if (entry instanceof ClassPathEntry.Folder) {
                 sum.add("folder");
@@ -115,28 +122,16 @@ final class TargetClasses {
         return sum.toString();
     }
 
-    /** The checksum of the code that weaves and that woven classes link to. */
-    private static final class Heddle {
+    private static Path locationOf(Class<?> type) {
+        return Resources.location(type.getClassLoader(), TargetClassLoader.resourceOf(type.getName()));
+    }
 
-        private static final String CHECKSUM = checksum();
-
-        private static String checksum() {
-            Set<Path> places = new TreeSet<>();
-            for (Class<?> type : List.of(TargetClasses.class, World.class, BcelWeaver.class)) {
-                CodeSource source = type.getProtectionDomain().getCodeSource();
-                try {
-                    places.add(Path.of(source.getLocation().toURI()));
-                } catch (URISyntaxException e) {
-                    throw new IllegalStateException(e);
-                }
-            }
-            Checksum sum = new Checksum();
-            for (Path place : places) {
-                ClassPathEntry entry = ClassPathEntry.open(place);
-                sum.add(entry);
-                entry.close();
-            }
-            return sum.toString();
+    private static String checksumOf(Path location) {
+        ClassPathEntry entry = ClassPathEntry.open(location);
+        try {
+            return new Checksum().add(entry).toString();
+        } finally {
+            entry.close();
         }
     }
 }

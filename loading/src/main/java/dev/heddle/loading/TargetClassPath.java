@@ -3,9 +3,6 @@ package dev.heddle.loading;
 import dev.heddle.harness.world.MissingClass;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +21,6 @@ public final class TargetClassPath implements AutoCloseable {
 
     private static final String WOVEN_CLASS = "akka/dispatch/MessageDispatcher.class";
     private static final String WEAVER_MARK = "org.aspectj.weaver.WeaverState";
-    private static final String ASPECTS = "META-INF/heddle/aspects.xml";
-    private static final Pattern ASPECT = Pattern.compile("<aspect name=\"([^\"]+)\"");
 
     private final ClassPath classPath;
     /** Null if the bundled Akka is under test. */
@@ -149,7 +144,7 @@ public final class TargetClassPath implements AutoCloseable {
     }
 
     private static void requireWoven(ClassLoader parent) {
-        byte[] bytes = bytesOf(parent, WOVEN_CLASS);
+        byte[] bytes = Resources.bytes(parent, WOVEN_CLASS);
         if (bytes == null) {
             throw new LoadingException("there is no Akka or Pekko on the class path; add akka-actor "
                     + Library.AKKA.supported + " or pekko-actor " + Library.PEKKO.supported
@@ -158,25 +153,6 @@ public final class TargetClassPath implements AutoCloseable {
         if (!ClassFile.read(bytes, WEAVER_MARK::equals).mentionsMarker()) {
             throw new LoadingException("Heddle was started with an Akka that is not woven and cannot be controlled; "
                     + "put Akka on the class path under test, or run Heddle's own jar");
-        }
-    }
-
-    static List<String> aspects(ClassLoader parent) {
-        byte[] bytes = bytesOf(parent, ASPECTS);
-        if (bytes == null) {
-            throw new LoadingException(
-                    "Heddle's jar is incomplete: " + ASPECTS + " is missing; build or download it again");
-        }
-        return ASPECT.matcher(new String(bytes, StandardCharsets.UTF_8)).results()
-                .map(match -> match.group(1))
-                .toList();
-    }
-
-    static byte[] bytesOf(ClassLoader loader, String resource) {
-        try (InputStream in = loader.getResourceAsStream(resource)) {
-            return in == null ? null : in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + resource, e);
         }
     }
 }

@@ -1,0 +1,43 @@
+package dev.heddle.loading;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Path;
+
+/** Access to the resources of a class loader. */
+final class Resources {
+    private Resources() {}
+
+    /** Returns the content of a resource, or null if the loader has no such resource. */
+    static byte[] bytes(ClassLoader loader, String resource) {
+        try (InputStream in = loader.getResourceAsStream(resource)) {
+            return in == null ? null : in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + resource, e);
+        }
+    }
+
+    /** Returns the jar or folder that holds a resource, or null if the loader has no such resource. */
+    static Path location(ClassLoader loader, String resource) {
+        URL url = loader.getResource(resource);
+        if (url == null) {
+            return null;
+        }
+        try {
+            if (url.openConnection() instanceof JarURLConnection jar) {
+                return Path.of(jar.getJarFileURL().toURI());
+            }
+            Path folder = Path.of(url.toURI());
+            for (int depth = resource.split("/").length; depth > 0; depth--) {
+                folder = folder.getParent();
+            }
+            return folder;
+        } catch (IOException | URISyntaxException e) {
+            throw new IllegalStateException("cannot locate " + url, e);
+        }
+    }
+}
