@@ -8,14 +8,13 @@ import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.SimulatedTime;
-import dev.heddle.harness.world.Task;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Lists everything pending in a world: messages by sender and receiver, then timers, then tasks. */
+/** Lists everything pending in a world: messages by sender and receiver, then timers, then ready work. */
 final class PendingList {
     private static final Comparator<Endpoint> BY_NODE = Comparator.<Endpoint>comparingInt(
                     e -> e.node() == null ? Integer.MAX_VALUE : e.node().index())
@@ -35,7 +34,7 @@ final class PendingList {
         PendingList list = new PendingList(world);
         world.network().channels().stream().sorted(BY_ENDS).forEach(list::messages);
         list.timers();
-        list.tasks();
+        list.ready();
         return List.copyOf(list.items);
     }
 
@@ -56,34 +55,24 @@ final class PendingList {
             return "";
         }
         Node to = channel.to().node();
-        if (world.expired().stream().anyMatch(timer -> timer.owner() == channel.to())) {
-            return "behind the message of an expired timer";
-        }
         return to.up() ? "cut off" : to.name() + (to.incarnation() == 0 ? " has not booted" : " is down");
     }
 
     private void timers() {
         List<Timer> timers = new ArrayList<>(world.armed());
-        timers.addAll(world.expired());
         timers.sort(Comparator.comparing(Timer::owner, BY_NODE)
                 .thenComparingLong(Timer::deadlineNanos)
                 .thenComparing(timer -> timer.toEvent().line()));
-        List<Timer> choices = new ArrayList<>(world.expired());
-        for (int i = 0; i < world.timerCount(); i++) {
-            choices.add(world.timer(i));
-        }
         for (Timer timer : timers) {
             long millis = (timer.deadlineNanos() - world.nowNanos()) / NANOS_PER_MILLI;
             String due = world.simulated() ? due(timer) : millis > 0 ? "due in " + millis + " ms" : "due";
-            add("timers", (Handover) timer.toEvent(), timer.expired() ? "expired" : due,
-                    !choices.contains(timer) ? "others are due first"
-                            : timer.mayFire() ? "" : "other messages come first");
+            add("timers", (Handover) timer.toEvent(), due, "");
         }
     }
 
-    private void tasks() {
-        for (Task task : world.tasks()) {
-            add("tasks", (Handover) task.toEvent(), due(task), "");
+    private void ready() {
+        for (Pending ready : world.ready()) {
+            add("mailboxes and tasks", (Handover) ready.toEvent(), due(ready), "");
         }
     }
 

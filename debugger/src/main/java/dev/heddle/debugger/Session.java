@@ -19,8 +19,8 @@ import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Expire;
 import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Pending;
@@ -213,7 +213,7 @@ public final class Session {
                     + Form.seconds(at.nanos()) + " first");
         } else if (event instanceof At at) {
             return at;
-        } else if (event instanceof Handover || event instanceof Boot || event instanceof Expire) {
+        } else if (event instanceof Handover || event instanceof Boot || event instanceof Arrive) {
             throw new DebuggerException("in simulated time, messages, timers and tasks happen when they are due; change"
                     + " that with an event like 'delay n1 -> n2 1s' or 'pause n1 1s'");
         }

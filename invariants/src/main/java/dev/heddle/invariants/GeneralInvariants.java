@@ -16,7 +16,7 @@ public final class GeneralInvariants {
 
     /** Returns the invariants that hold in every system; they are always checked. */
     public static List<Invariant> all() {
-        return List.of(new NoChangedMessage(), new NoUncaughtException());
+        return List.of(new NoChangedMessage(), new NoUncaughtException(), new NoDeadlock());
     }
 
     /** Returns {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */

@@ -59,10 +59,10 @@ final class FaultDuringDelivery implements Action {
         if (world.simulated()) {
             return world.time().next() instanceof Pending ? 1 : 0;
         }
-        return world.network().messageCount() + world.timerCount() + world.tasks().size();
+        return world.network().messageCount() + world.timerCount() + world.ready().size();
     }
 
-    /** Returns the i-th delivery, or null if it is a timer that has to wait. */
+    /** Returns the i-th delivery. */
     static Pending at(World world, int i) {
         if (world.simulated()) {
             return (Pending) world.time().next();
@@ -72,10 +72,7 @@ final class FaultDuringDelivery implements Action {
         if (timer < 0) {
             return world.network().message(i);
         }
-        if (task < 0) {
-            return world.timer(timer).mayFire() ? world.timer(timer) : null;
-        }
-        return world.tasks().get(task);
+        return task < 0 ? world.timer(timer) : world.ready().get(task);
     }
 
     @Override

@@ -3,10 +3,11 @@ package dev.heddle.harness.fault;
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Vocabulary;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Expire;
 import dev.heddle.harness.world.Fire;
+import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,13 +42,14 @@ public final class Faults {
             ScaleOut.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
-                    Stream.of(Command.VERB, Settle.VERB, End.VERB),
+                    Stream.of(Command.VERB, Settle.VERB, End.VERB, Hold.VERB, Preempt.VERB),
                     ALL.stream().flatMap(kind -> kind.verbs().stream()))
             .toList());
 
     /** The parsers of all events that a schedule can contain. */
     public static final Vocabulary VOCABULARY = new Vocabulary(Stream.concat(
-                    Stream.of(Boot.VERB, Deliver.VERB, Fire.VERB, Expire.VERB, Run.VERB, At.verb(INTERVENTIONS)),
+                    Stream.of(Boot.VERB, Deliver.VERB, Fire.VERB, Arrive.OF_MESSAGE, Arrive.OF_TIMER, Run.VERB,
+                            At.verb(INTERVENTIONS)),
                     INTERVENTIONS.verbs().stream())
             .toList());
 

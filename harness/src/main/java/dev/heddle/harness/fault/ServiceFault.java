@@ -2,6 +2,7 @@ package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.Task;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -14,7 +15,7 @@ public final class ServiceFault {
     private static final Move MOVE = new Move("service", 0.01, 1) {
         @Override
         public int count(World world) {
-            return world.tasks().isEmpty() ? 0 : calls(world).size();
+            return world.ready().isEmpty() ? 0 : calls(world).size();
         }
 
         @Override
@@ -27,9 +28,10 @@ public final class ServiceFault {
     private ServiceFault() {}
 
     /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
-    private static List<Task> calls(World world) {
-        return world.tasks().stream()
-                .filter(task -> task.isServiceExchange() && (!world.simulated() || task == world.time().next()))
+    private static List<Pending> calls(World world) {
+        return world.ready().stream()
+                .filter(ready -> ready instanceof Task task && task.isServiceExchange())
+                .filter(task -> !world.simulated() || task == world.time().next())
                 .toList();
     }
 }

@@ -64,4 +64,9 @@ public interface Cluster {
     default ChangedMessage changedMessage() {
         return null;
     }
+
+    /** Returns the deadlock that the last step completed, or null. */
+    default Deadlock deadlock() {
+        return null;
+    }
 }

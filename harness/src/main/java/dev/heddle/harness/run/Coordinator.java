@@ -17,6 +17,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -38,6 +39,8 @@ public final class Coordinator implements AutoCloseable {
     private long heartbeat;
     private long totalSteps;
     private boolean used;
+    /** True if states were not checked after some step, because code was preempted. */
+    private boolean unchecked;
 
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
@@ -65,7 +68,7 @@ public final class Coordinator implements AutoCloseable {
             world.log().record(listener.recordsLog());
             Execution execution = new Execution(
                     new FairEndStrategy(strategy, target.workload(), monitors::await, monitors::queries), listener);
-            world.threads().run(execution::next);
+            world.run(execution::next);
             monitors.end();
             return execution.outcome;
         } finally {
@@ -88,7 +91,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Checks the state after the last step, and takes the next step. Returns false if the execution is over. */
         boolean next() {
-            // If a handler is asleep, World.apply has not returned and has not ended the step.
+            // If a handler waits, World.apply has not returned and has not ended the step.
             world.endStep();
             outcome = action == null ? null : checked();
             if (outcome == null) {
@@ -113,7 +116,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
         private Outcome checked() {
-            listener.stepped(action, world);
+            listener.stepped(world.history().current(), world);
             Violation violation = world.uncontrolled() == null ? check(steps) : null;
             if (world.uncontrolled() != null) {
                 return new Outcome.Rejected(world.uncontrolled());
@@ -129,7 +132,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
     private Outcome ended(long steps, boolean fair) {
-        Violation violation = steps % options.checkEvery() == 0 ? null : checkAll();
+        Violation violation = steps % options.checkEvery() == 0 || system.isPreempted() ? null : checkAll();
         if (world.fairEnd().begun() && !fair) {
             monitors.cutOff();
         }
@@ -144,6 +147,12 @@ public final class Coordinator implements AutoCloseable {
     }
 
     private Violation check(long steps) {
+        if (system.isPreempted()) {
+            unchecked = true;
+            return monitors.afterEvents(world.acted());
+        } else if (unchecked) {
+            return checkAll();
+        }
         if (options.checkEvery() == 1) {
             return monitors.afterStep(world.acted());
         }
@@ -151,6 +160,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     private Violation checkAll() {
+        unchecked = false;
         Violation violation = null;
         for (int node = 0; node < world.size() && violation == null; node++) {
             violation = monitors.afterStep(node);
@@ -170,7 +180,9 @@ public final class Coordinator implements AutoCloseable {
     public List<Event> events() {
         HEARTBEAT.setOpaque(this, ++totalSteps);
         try {
-            return world.simulated() ? interventions() : world.history().events();
+            List<Event> events = new ArrayList<>();
+            system.observe(() -> events.addAll(world.simulated() ? interventions() : world.history().events()));
+            return events;
         } finally {
             HEARTBEAT.setOpaque(this, 0L);
         }
@@ -230,6 +242,7 @@ public final class Coordinator implements AutoCloseable {
             open();
         }
         used = true;
+        unchecked = false;
         world.reset(seed);
         monitors.begin();
     }

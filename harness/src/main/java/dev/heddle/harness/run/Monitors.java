@@ -68,9 +68,19 @@ final class Monitors {
         return null;
     }
 
-    /** Returns true if the last step threw an exception, or lost or changed a message. */
+    /** Returns the first violation that the monitors of events see after a step, or null. They read no state. */
+    Violation afterEvents(int acted) {
+        Violation violation = null;
+        for (int i = 0; i < monitors.length && violation == null; i++) {
+            violation = needsEveryStep[i] ? null : afterStep(i, acted, true);
+        }
+        return violation;
+    }
+
+    /** Returns true if the last step threw an exception, lost or changed a message, or completed a deadlock. */
     boolean stepFailed() {
-        return world.failure() != null || world.changedMessage() != null || !world.lostMessages().isEmpty();
+        return world.failure() != null || world.changedMessage() != null || !world.lostMessages().isEmpty()
+                || world.deadlock() != null;
     }
 
     private Violation afterStep(int monitor, int acted, boolean eventful) {

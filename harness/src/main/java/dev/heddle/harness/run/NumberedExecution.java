@@ -6,6 +6,7 @@ import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.WithFairEnd;
+import dev.heddle.harness.strategy.WithPreemptions;
 
 /**
  * An execution identified by a campaign's seed and its number. It is reproducible everywhere.
@@ -21,7 +22,8 @@ public record NumberedExecution(long seed, long number) {
     /** Wraps a strategy to add a fair end to some executions and, in simulated time, a time to each choice. */
     public Strategy complete(Strategy strategy, Coordinator coordinator, long maxDeliveries) {
         Target target = coordinator.target();
-        Strategy settling = WithFairEnd.sometimes(strategy, Rng.ofExecution(~seed, number), maxDeliveries,
+        Strategy preempting = new WithPreemptions(strategy, Rng.ofExecution(Long.reverseBytes(~seed), number));
+        Strategy settling = WithFairEnd.sometimes(preempting, Rng.ofExecution(~seed, number), maxDeliveries,
                 target.settleMillis(), target.preferences().settleShare());
         return coordinator.world().simulated()
                 ? new InSimulatedTime(

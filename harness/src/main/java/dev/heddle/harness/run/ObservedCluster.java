@@ -3,6 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
@@ -60,6 +61,11 @@ final class ObservedCluster implements Cluster {
     @Override
     public ChangedMessage changedMessage() {
         return record(cluster.changedMessage(), true);
+    }
+
+    @Override
+    public Deadlock deadlock() {
+        return record(cluster.deadlock(), true);
     }
 
     @Override

@@ -23,18 +23,15 @@ import java.util.Map;
 /** Turns the steps of one execution into records. Renders values immediately, before they can change. */
 final class StepRecorder {
     private final Map<String, NodeState> states = new HashMap<>();
-    private int chosenBefore;
     private int sentBefore;
     private int answersBefore;
 
     /** Returns the record of the step that has just happened. */
     StepRecord record(Action action, World world) {
         History history = world.history();
-        int chosen = history.performed().size();
         Event event = At.plain(action.toEvent());
         // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.
-        boolean byRule = chosen == chosenBefore || world.simulated() && event instanceof Handover;
-        chosenBefore = chosen;
+        boolean byRule = !history.isCurrentChosen() || world.simulated() && event instanceof Handover;
         NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);
         List<Handover> sent = history.created().subList(sentBefore, history.created().size()).stream()
                 .map(pending -> (Handover) pending.toEvent())

@@ -2,6 +2,7 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
@@ -47,7 +48,7 @@ final class Mix {
         boolean faultFree = rng.chance(FAULT_FREE);
         // Each draw depends on the move's name, so that no weight depends on which other moves exist.
         long draws = rng.nextLong();
-        for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.EXPIRED, Moves.TASK, Moves.NEXT, commands)) {
+        for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.TASK, Moves.NEXT, Hold.MOVE, commands)) {
             mix.add(move, weight(move, draws), false);
         }
         for (FaultKind kind : Faults.ALL) {

@@ -2,10 +2,11 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Expire;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -36,34 +37,19 @@ final class Moves {
         @Override
         public Action at(World world, int i, Rng rng) {
             Timer timer = world.timer(i);
-            if (timer.mayExpire(world) && rng.chance(EXPIRES_EARLY)) {
-                return new Expire.Expiry(timer);
-            }
-            return timer.mayFire() ? timer : null;
+            return timer.mayExpire(world) && rng.chance(EXPIRES_EARLY) ? new Arrive.Arrival(timer) : timer;
         }
     };
-    /** Delivers the message of an expired timer. */
-    static final Move EXPIRED = new Move("expired", 1, 1) {
-        @Override
-        public int count(World world) {
-            return world.expired().size();
-        }
-
-        @Override
-        public Action at(World world, int i, Rng rng) {
-            Timer timer = world.expired().get(i);
-            return timer.mayFire() ? timer : null;
-        }
-    };
+    /** Gives a mailbox, a task or a thread its turn. */
     static final Move TASK = new Move("task", 0.3, 3) {
         @Override
         public int count(World world) {
-            return world.tasks().size();
+            return world.ready().size();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return world.tasks().get(i);
+            return world.ready().get(i);
         }
     };
     /** In simulated time, runs the next due event instead of a command or fault. */
@@ -80,7 +66,7 @@ final class Moves {
     };
 
     /** The moves that decide the order of deliveries. Unused in simulated time. */
-    static final List<Move> ORDER = List.of(DELIVER, TIMER, EXPIRED, TASK);
+    static final List<Move> ORDER = List.of(DELIVER, TIMER, TASK);
 
     private Moves() {}
 
@@ -96,7 +82,6 @@ final class Moves {
     static int count(Move move, World world) {
         return move == DELIVER ? DELIVER.count(world)
                 : move == TIMER ? TIMER.count(world)
-                : move == EXPIRED ? EXPIRED.count(world)
                 : move == TASK ? TASK.count(world)
                 : move == NEXT ? NEXT.count(world)
                 : move.count(world);
@@ -105,7 +90,8 @@ final class Moves {
     /** Returns the names of all moves, those of faults last. */
     static List<String> names() {
         return Stream.concat(
-                        Stream.concat(ORDER.stream().map(Move::name), Stream.of(NEXT.name(), CommandMove.NAME)),
+                        Stream.concat(ORDER.stream().map(Move::name),
+                                Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME)),
                         Faults.ALL.stream().map(FaultKind::moves).flatMap(List::stream).map(Move::name))
                 .toList();
     }

@@ -111,8 +111,7 @@ public final class ScheduleReplay implements Strategy {
         List<Pending> pending = new ArrayList<>();
         IntStream.range(0, world.network().messageCount()).mapToObj(world.network()::message).forEach(pending::add);
         IntStream.range(0, world.timerCount()).mapToObj(world::timer).forEach(pending::add);
-        pending.addAll(world.expired());
-        pending.addAll(world.tasks());
+        pending.addAll(world.ready());
         return pending.stream().limit(MAX_SHOWN).map(action -> action.toEvent().line()).toList();
     }
 

@@ -9,31 +9,23 @@ import java.util.function.Supplier;
 public final class ApplicationLog {
     private static final int MAX_LINES = 1_000;
     private static final int MAX_TEXT = 10_000;
-    private static final ThreadLocal<List<Supplier<ApplicationLog>>> ENGINES = ThreadLocal.withInitial(ArrayList::new);
+    private static final int MAX_RECENT = 2_000;
+    private static volatile Supplier<ApplicationLog> ofThread = () -> null;
 
     private final List<LogLine> lines = new ArrayList<>();
     private final StringBuilder unfinished = new StringBuilder();
+    private final StringBuilder recent = new StringBuilder();
     private Supplier<Endpoint> source = () -> null;
     private boolean recording;
 
-    /**
-     * Registers an engine on the calling thread. Several engines can share a thread.
-     *
-     * @param engine returns the log while the application's code runs, otherwise null
-     */
-    public static void addEngine(Supplier<ApplicationLog> engine) {
-        ENGINES.get().add(engine);
+    /** Sets the function behind {@link #current}. */
+    public static void locateBy(Supplier<ApplicationLog> function) {
+        ofThread = function;
     }
 
     /** Returns the log of the calling thread, or null if the thread is not running application code. */
     public static ApplicationLog current() {
-        for (Supplier<ApplicationLog> engine : ENGINES.get()) {
-            ApplicationLog log = engine.get();
-            if (log != null) {
-                return log;
-            }
-        }
-        return null;
+        return ofThread.get();
     }
 
     /** Sets the function that returns the running actor. */
@@ -44,6 +36,7 @@ public final class ApplicationLog {
     /** Starts or stops recording lines. */
     public void record(boolean on) {
         recording = on;
+        recent.setLength(0);
         clear();
     }
 
@@ -72,6 +65,22 @@ public final class ApplicationLog {
                     ? stable
                     : stable.substring(0, MAX_TEXT) + "… (length " + stable.length() + ")"));
         }
+    }
+
+    /** Keeps printed text or a logged error, even if no lines are recorded. It may explain why a process ends. */
+    public void remember(String text) {
+        if (!text.startsWith("\tat ")) {
+            recent.append(text, 0, Math.min(text.length(), MAX_RECENT));
+        }
+        if (recent.length() > 4 * MAX_RECENT) {
+            recent.delete(0, recent.length() - 2 * MAX_RECENT);
+        }
+    }
+
+    /** Returns the last lines that were {@linkplain #remember remembered} in this execution, without stack frames. */
+    public List<String> recent() {
+        return recent.toString().lines().map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
     }
 
     /** Adds printed text, line by line. Breaks a line that grows too long. */

@@ -44,13 +44,20 @@ public final class BlockedReason {
         }
         Message waiting = waiting(channel, envelope);
         if (waiting == null) {
-            return gone(channel, envelope);
+            return isInMailbox(envelope, world)
+                    ? "it is not the next message in the mailbox of " + envelope.to()
+                    : gone(channel, envelope);
         } else if (!channel.deliverable()) {
             return "the link from " + envelope.from() + " to " + envelope.to() + " is cut";
         } else if (Match.EXACT.message(envelope, world) == null) {
             return "it waits behind: " + channel.get(0).toEvent().line();
         }
         return "it does not cross the network";
+    }
+
+    private static boolean isInMailbox(Envelope envelope, World world) {
+        return world.history().created().stream().anyMatch(pending ->
+                pending instanceof Message message && message.isQueued() && message.envelope().equals(envelope));
     }
 
     private static Message waiting(Channel channel, Envelope envelope) {

@@ -16,6 +16,8 @@ public final class Channel {
     final OccurrenceCounter occurrences = new OccurrenceCounter();
     /** The index among the channels that can deliver now, or -1. */
     int activeIndex = -1;
+    /** True once a message has been added. Channels within a node only count messages. */
+    boolean used;
 
     Channel(Endpoint from, Endpoint to, boolean ordered) {
         this.from = from;
@@ -49,14 +51,7 @@ public final class Channel {
 
     /** Returns the number of messages that could be delivered next: at most one if order is kept. */
     public int choices() {
-        if (ordered) {
-            return Math.min(size, 1);
-        }
-        int choices = size;
-        while (choices > 0 && Barrier.holds(to, get(choices - 1))) {
-            choices--;
-        }
-        return choices;
+        return ordered ? Math.min(size, 1) : size;
     }
 
     /** Returns the i-th oldest pending message. */

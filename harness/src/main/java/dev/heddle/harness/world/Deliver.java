@@ -1,7 +1,7 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -43,7 +43,15 @@ public record Deliver(Envelope message) implements Handover {
 
     @Override
     public Pending find(World world, Match match) {
-        return match.message(message, world);
+        return match.first(match.pick(ready(world), message.text(), message.occurrence()),
+                match.message(message, world), message.occurrence());
+    }
+
+    private List<Pending> ready(World world) {
+        return world.ready().isEmpty() ? List.of() : world.ready().stream()
+                .filter(item -> item instanceof Message waiting && waiting.to().name().equals(message.to())
+                        && waiting.from().name().equals(message.from()))
+                .toList();
     }
 
     @Override

@@ -10,8 +10,8 @@ public final class Endpoint {
     private final Node node;
     private final int id;
     private Channel[] outgoing = NONE;
-    /** The barrier that blocks deliveries to the actor, or null. */
-    Barrier barrier;
+    /** The time until which the actor gets no thread. */
+    long heldUntilNanos;
     /** Counts all timers that the actor ever armed. */
     final OccurrenceCounter timers = new OccurrenceCounter();
     /** Counts all tasks that the actor ever submitted. */

@@ -1,45 +1,70 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.disk.PowerLoss;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The threads of one execution, of which exactly one runs at any time.
  *
- * <p>An execution needs a single thread as long as no handler sleeps. A handler that sleeps keeps its thread, and the
- * execution continues on another thread. When the handler wakes up, its thread takes over again.
+ * <p>An execution needs a single thread as long as no code waits. Code that waits keeps its thread, and the engine's
+ * loop continues on another thread. When the code is resumed, its thread takes over again. A thread that the
+ * application has started never runs the loop: it hands back to an idle thread when it waits or ends.
  */
 public final class ExecutionThreads {
-    private final List<WakeUp> sleepers = new ArrayList<>();
-    /** Threads without a handler, ready to go on with the execution. */
-    private final Deque<Thread> idle = new ArrayDeque<>();
+    /** A thread that waits for its turn. */
+    public interface Waiter {
+        Thread thread();
+
+        /** Blocks the calling thread, which is {@link #thread}. May return early. */
+        default void block() throws InterruptedException {
+            LockSupport.park();
+        }
+
+        /** Ends {@link #block}, or starts a new thread. */
+        default void unblock() {
+            if (thread().getState() == Thread.State.NEW) {
+                thread().start();
+            } else {
+                LockSupport.unpark(thread());
+            }
+        }
+    }
+
+    /** Threads that run no code of the application, ready to continue the loop. */
+    private final Deque<Waiter> idle = new ArrayDeque<>();
     private final List<Thread> started = new ArrayList<>();
+    private Consumer<Runnable> context;
     private BooleanSupplier step;
-    /** The thread that takes over at the end of the current step, or null. */
-    private Thread next;
+    private Runnable beforeEnd;
+    /** The thread that takes over as soon as the running code has returned, or null. */
+    private Waiter next;
     private Runnable atEndOfStep;
     private Throwable thrown;
     private volatile Thread running;
     private volatile boolean over = true;
 
     /**
-     * Runs an execution on the calling thread, and on others if handlers sleep. All of them have ended on return.
+     * Runs an execution on the calling thread, and on others if code waits. All of them have ended on return.
      *
      * @param nextStep checks the state after the last step, and takes the next step; returns false if the execution is
      *     over
+     * @param abandonAll ends all code that still waits, by {@link #visit}
+     * @param around runs the loop on each thread
      */
-    public void run(BooleanSupplier nextStep) {
+    void run(BooleanSupplier nextStep, Runnable abandonAll, Consumer<Runnable> around) {
         step = nextStep;
+        beforeEnd = abandonAll;
+        context = around;
         running = Thread.currentThread();
         atEndOfStep = null;
         thrown = null;
         over = false;
-        runSteps();
+        context.accept(this::runSteps);
         started.forEach(ExecutionThreads::join);
         started.clear();
         idle.clear();
@@ -50,65 +75,60 @@ public final class ExecutionThreads {
         }
     }
 
-    /**
-     * Returns the thread that now runs the execution begun on {@code thread}. The two differ only after a handler has
-     * slept. Thread-safe.
-     */
+    /** Returns the thread that now runs the execution that began on {@code thread}. Thread-safe. */
     public static Thread runningFor(Thread thread) {
         return LockSupport.getBlocker(thread) instanceof ExecutionThreads own ? own.running : thread;
     }
 
-    /** Returns true during an execution; handlers can sleep only then. */
-    boolean available() {
-        return !over;
+    /** Lets the loop continue on another thread, and blocks the calling code until it is resumed. */
+    public void suspend(Waiter own) {
+        switchTo(successor(), own);
     }
 
-    /** Runs an action when the current step ends, which is when its handler returns or begins to sleep. */
+    /** Lets the loop continue on another thread, because the calling thread of the application ends. */
+    public void leave() {
+        Waiter successor = successor();
+        running = successor.thread();
+        successor.unblock();
+    }
+
+    /** Lets a suspended or new thread continue the current step. */
+    public void resume(Waiter other) {
+        next = other;
+    }
+
+    /** Lets a suspended thread run now. Returns when the thread's code has ended. */
+    public void visit(Waiter other) {
+        next = self();
+        switchTo(other, next);
+    }
+
+    /** Records a thread that ends during the execution, so that {@link #run} waits for its end. */
+    public void started(Thread thread) {
+        started.add(thread);
+    }
+
+    /** Ends the execution after this step. {@link #run} throws the error. */
+    public void fail(Error error) {
+        thrown = error;
+    }
+
+    /** Returns true if another thread is about to continue the current step. */
+    boolean isHandingOver() {
+        return next != null;
+    }
+
+    /** Runs an action when the current step ends, which is when its code returns or begins to wait. */
     void atEndOfStep(Runnable action) {
         atEndOfStep = action;
     }
 
-    /** Runs the end-of-step action, unless another thread is about to continue the step. */
+    /** Runs the end-of-step action. */
     void endStep() {
-        if (atEndOfStep != null && next == null) {
+        if (atEndOfStep != null) {
             Runnable action = atEndOfStep;
             atEndOfStep = null;
             action.run();
-        }
-    }
-
-    /** Blocks the calling handler until the timer fires. */
-    void sleep(WakeUp until) {
-        sleepers.add(until);
-        switchTo(idle.isEmpty() ? start() : idle.pop());
-        if (until.abandoned) {
-            throw new PowerLoss();
-        }
-    }
-
-    /**
-     * Returns the time at which the last sleeping handler is due to wake up, or -1 if none sleeps. Handlers that wait
-     * for others do not count.
-     */
-    long lastDueNanos() {
-        return sleepers.stream().filter(sleeper -> !sleeper.waiting).mapToLong(Timer::deadlineNanos).max().orElse(-1);
-    }
-
-    /** Resumes a sleeping handler after the current step. */
-    void wake(WakeUp sleeper) {
-        sleepers.remove(sleeper);
-        next = sleeper.thread;
-    }
-
-    /** Ends the sleeping handlers of a crashed node. */
-    void abandon(Node node) {
-        for (WakeUp sleeper : List.copyOf(sleepers)) {
-            if (sleeper.owner().node() == node) {
-                sleepers.remove(sleeper);
-                sleeper.abandoned = true;
-                next = Thread.currentThread();
-                switchTo(sleeper.thread);
-            }
         }
     }
 
@@ -116,7 +136,7 @@ public final class ExecutionThreads {
         boolean more = true;
         while (more) {
             try {
-                more = step.getAsBoolean();
+                more = thrown == null && step.getAsBoolean();
             } catch (RuntimeException | Error e) {
                 thrown = e;
                 more = false;
@@ -125,7 +145,12 @@ public final class ExecutionThreads {
             more = (handedOver() || more) && !over;
         }
         if (!over) {
-            end();
+            try {
+                beforeEnd.run();
+            } finally {
+                over = true;
+                idle.forEach(Waiter::unblock);
+            }
         }
     }
 
@@ -137,43 +162,48 @@ public final class ExecutionThreads {
         if (next == null) {
             return false;
         }
-        Thread successor = next;
-        next = null;
-        idle.push(Thread.currentThread());
-        switchTo(successor);
+        Waiter successor = successor();
+        idle.push(self());
+        switchTo(successor, idle.peek());
         return true;
     }
 
-    private void end() {
-        while (!sleepers.isEmpty()) {
-            Node node = sleepers.get(0).owner().node();
-            node.whileMute(() -> abandon(node));
-        }
-        over = true;
-        idle.forEach(LockSupport::unpark);
+    private Waiter successor() {
+        Waiter successor = next;
+        next = null;
+        return successor != null ? successor : idle.isEmpty() ? newThread() : idle.pop();
     }
 
-    private Thread start() {
-        Thread thread = new Thread(this::runSteps, Thread.currentThread().getName());
+    private Waiter newThread() {
+        Thread thread = new Thread(null, () -> context.accept(this::runSteps), "heddle-execution", 0, false);
         thread.setDaemon(true);
         started.add(thread);
-        return thread;
+        return () -> thread;
     }
 
-    private void switchTo(Thread other) {
-        Thread own = Thread.currentThread();
+    private static Waiter self() {
+        Thread thread = Thread.currentThread();
+        return () -> thread;
+    }
+
+    private void switchTo(Waiter other, Waiter own) {
         // Set this before the other thread runs, because that thread may read it.
         LockSupport.setCurrentBlocker(this);
-        running = other;
-        if (other.getState() == Thread.State.NEW) {
-            other.start();
-        } else {
-            LockSupport.unpark(other);
-        }
-        while (running != own && !over) {
-            LockSupport.park();
+        running = other.thread();
+        other.unblock();
+        boolean interrupted = false;
+        while (running != Thread.currentThread() && !over) {
+            try {
+                own.block();
+                interrupted |= Thread.interrupted();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
         }
         LockSupport.setCurrentBlocker(null);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void join(Thread thread) {

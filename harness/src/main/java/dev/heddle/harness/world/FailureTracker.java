@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.ChangedMessage;
+import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import java.util.List;
@@ -13,6 +14,7 @@ final class FailureTracker {
     private ChangedMessage changed;
     private List<LostMessage> lost = List.of();
     private UncontrolledBehavior uncontrolled;
+    private Deadlock deadlock;
     private boolean injecting;
     private boolean faultFree;
 
@@ -23,6 +25,7 @@ final class FailureTracker {
     void clear() {
         failure = null;
         changed = null;
+        deadlock = null;
         lost = List.of();
         uncontrolled = null;
         faultFree = true;
@@ -32,6 +35,7 @@ final class FailureTracker {
     void nextStep(Action action) {
         failure = null;
         changed = null;
+        deadlock = null;
         lost = List.of();
         faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
     }
@@ -59,6 +63,15 @@ final class FailureTracker {
         if (failure == null && !mute && !InjectedException.causes(uncaught.cause())) {
             failure = uncaught;
         }
+    }
+
+    /** Returns the deadlock that the step completed, or null. */
+    Deadlock deadlock() {
+        return deadlock;
+    }
+
+    void deadlocked(Deadlock found) {
+        deadlock = found;
     }
 
     /** Returns the changed message that the step delivered, or null. */

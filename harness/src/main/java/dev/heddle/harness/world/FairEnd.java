@@ -42,8 +42,8 @@ public final class FairEnd {
     }
 
     /**
-     * Returns the next action, or null if there is none. In asynchronous time, this is the oldest deliverable message
-     * or task; expired timers come last. In simulated time, it is the next due event. Never returns an armed timer.
+     * Returns the next action, or null if there is none. In asynchronous time, this is the oldest message or task that
+     * can be delivered. In simulated time, it is the next due event. Never returns an armed timer.
      */
     public Action oldest() {
         if (pendingEvents.time() != null) {
@@ -51,13 +51,8 @@ public final class FairEnd {
             return next instanceof Timer timer && timer.armed() ? null : next;
         }
         Message message = pendingEvents.network().oldest();
-        List<Task> tasks = pendingEvents.tasks();
-        Task task = tasks.isEmpty() ? null : tasks.get(0);
-        if (task == null && message == null) {
-            List<Timer> expired = pendingEvents.timers().expired();
-            return expired.isEmpty() ? null : expired.get(0);
-        }
-        return task == null || message != null && message.serial < task.serial ? message : task;
+        Pending ready = pendingEvents.ready().isEmpty() ? null : pendingEvents.ready().get(0);
+        return ready == null || message != null && message.serial < ready.serial ? message : ready;
     }
 
     /** Returns the timer that is due first, or null. Other timers may be allowed to fire before it. */

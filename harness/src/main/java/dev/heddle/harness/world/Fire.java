@@ -34,11 +34,7 @@ public record Fire(String owner, String timer, int occurrence) implements Handov
 
     @Override
     public Pending find(World world, Match match) {
-        Timer found = match.pick(world.timersOf(owner), timer, occurrence);
-        // Older schedules may fire a timer ahead of earlier messages that the actor sent to itself.
-        boolean possible = found != null
-                && (found.mayFire() || match == Match.EXACT && found.owner().barrier == null);
-        return possible ? found : null;
+        return match.pick(world.timersOf(owner), timer, occurrence);
     }
 
     @Override
@@ -47,8 +43,6 @@ public record Fire(String owner, String timer, int occurrence) implements Handov
         if (node == null || !node.up()) {
             return BlockedReason.ofNodes(nodes(), world);
         }
-        return Match.EXACT.pick(world.timersOf(owner), timer, occurrence) == null
-                ? owner + " has no such timer pending"
-                : "other messages are ahead of it in the mailbox of " + owner;
+        return owner + " has no such timer pending";
     }
 }

@@ -11,6 +11,9 @@ public final class History {
     private final ArrayList<Response> responses = new ArrayList<>();
     /** The number of messages, timers and tasks created before the current step. */
     private int createdBeforeStep;
+    private long steps;
+    private Action current;
+    private boolean currentIsChosen;
 
     void clear() {
         performed.clear();
@@ -22,9 +25,42 @@ public final class History {
     /** @param chosen false for a step that a fixed rule determined */
     void performed(Action action, boolean chosen) {
         createdBeforeStep = created.size();
+        steps++;
+        current = action;
+        currentIsChosen = chosen;
         if (chosen) {
             performed.add(action);
         }
+    }
+
+    /** Returns a number that changes with each step. */
+    long steps() {
+        return steps;
+    }
+
+    /** Returns the action of the current step, as it has turned out. */
+    public Action current() {
+        return current;
+    }
+
+    /** Records that the current step has put its message or timer into a mailbox, and has not handled it. */
+    void onlyArrived(Pending pending) {
+        if (current == pending) {
+            current = new Arrive.Arrival(pending);
+            if (currentIsChosen) {
+                performed.set(performed.size() - 1, current);
+            }
+        }
+    }
+
+    /** Records an action as if it had been chosen before the current step. */
+    void insertBeforeStep(Action action) {
+        performed.add(performed.size() - (currentIsChosen ? 1 : 0), action);
+    }
+
+    /** Returns true if a strategy has chosen the current step, and false if a fixed rule has determined it. */
+    public boolean isCurrentChosen() {
+        return currentIsChosen;
     }
 
     void created(Pending pending) {

@@ -1,7 +1,7 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import java.util.List;
 
 /** The way in which an event is matched with a pending message, timer or task. */
@@ -41,7 +41,12 @@ public enum Match {
         return message != null && message.exposed() ? message : null;
     }
 
-    /** Returns the matching timer or task, or null. */
+    /** Returns the better of two matches, each of which may be null. */
+    Pending first(Pending older, Pending newer, int occurrence) {
+        return older == null || newer != null && newer.occurrence() == occurrence ? newer : older;
+    }
+
+    /** Returns the matching candidate, or null. */
     <P extends Pending> P pick(List<P> candidates, String text, int occurrence) {
         P first = null;
         for (P p : candidates) {

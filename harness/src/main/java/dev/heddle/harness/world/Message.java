@@ -24,7 +24,7 @@ public abstract non-sealed class Message extends Pending {
         return receiver();
     }
 
-    /** Returns the channel on which the message is pending, or null after it was delivered or lost. */
+    /** Returns the channel on which the message is pending, or null unless it is in the network. */
     public final Channel channel() {
         return channel;
     }
@@ -63,11 +63,6 @@ public abstract non-sealed class Message extends Pending {
      */
     public final boolean exposed() {
         return channel != null && channel.crossing() && !lossless();
-    }
-
-    @Override
-    public final void applyTo(World world) {
-        world.deliver(this);
     }
 
     @Override

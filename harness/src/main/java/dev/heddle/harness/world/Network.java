@@ -131,13 +131,17 @@ public final class Network {
     void add(Message message) {
         Channel channel = channel(message.from(), message.to());
         message.join(channel.occurrences);
+        if (!channel.used) {
+            channel.used = true;
+            channels.add(channel);
+        }
         boolean blocked = blocked(channel);
         if (blocked && lostAtOnce(channel, message)) {
             return;
         }
         channel.add(message);
         messageCount = -1;
-        if (channel.activeIndex < 0 && !blocked && !held(channel)) {
+        if (channel.activeIndex < 0 && !blocked) {
             activate(channel);
         }
     }
@@ -147,7 +151,7 @@ public final class Network {
         Channel channel = message.channel;
         channel.remove(message);
         messageCount = -1;
-        if (channel.size() == 0 || held(channel)) {
+        if (channel.size() == 0) {
             deactivate(channel);
         }
     }
@@ -223,7 +227,7 @@ public final class Network {
     void refresh() {
         messageCount = -1;
         for (Channel c : channels) {
-            boolean deliverable = c.size() > 0 && !blocked(c) && !held(c);
+            boolean deliverable = c.size() > 0 && !blocked(c);
             if (deliverable && c.activeIndex < 0) {
                 activate(c);
             } else if (!deliverable && c.activeIndex >= 0) {
@@ -241,12 +245,12 @@ public final class Network {
         }
     }
 
-    private Channel channel(Endpoint from, Endpoint to) {
+    /** Returns the channel between two endpoints. Creates it if it does not exist. */
+    Channel channel(Endpoint from, Endpoint to) {
         Channel channel = from.channelTo(to);
         if (channel == null) {
             channel = new Channel(from, to, fifo || from.node() == to.node());
             from.connect(channel);
-            channels.add(channel);
         }
         return channel;
     }
@@ -257,11 +261,6 @@ public final class Network {
 
     private boolean blocked(Channel c) {
         return !c.to().node().up() || cutOff(c);
-    }
-
-    /** Returns true if a {@link Barrier} blocks the channel's oldest message. The channel must not be empty. */
-    private static boolean held(Channel c) {
-        return Barrier.holds(c.to(), c.get(0));
     }
 
     private boolean cutOff(Channel c) {

@@ -19,6 +19,9 @@ public final class Node {
     long pausedUntilNanos;
     /** The additional time of the next call to a database or service. */
     long slowCallNanos;
+    /** The period in which some work on the node has been waiting for a thread without a break. */
+    long busySinceNanos;
+    long busyUntilNanos;
     private long skewNanos;
     private long monotonicNanos;
 
@@ -111,6 +114,7 @@ public final class Node {
         handle = null;
         pausedUntilNanos = 0;
         slowCallNanos = 0;
+        busyUntilNanos = 0;
         skewNanos = 0;
         disk.wipe();
         random.reset(seed, index, 0);

@@ -23,13 +23,46 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     long serial;
     /** The time at which it arrives, in nanoseconds; only in simulated time. */
     long dueNanos;
+    /** The message, timer or task whose code created this one, or null. */
+    Pending cause;
+    /** The incarnation of the receiver's node in which it waits in a mailbox or for a thread, or 0. */
+    int queuedIn;
+    /** The code that handles it, or null unless it is {@linkplain Port#ready ready}. */
+    Runnable turn;
+    /** True once it has been counted as a delivery. */
+    boolean delivered;
 
     Pending(Endpoint receiver) {
         this.receiver = receiver;
     }
 
-    final Endpoint receiver() {
+    /** Returns the actor or thread that it is delivered to. */
+    public final Endpoint receiver() {
         return receiver;
+    }
+
+    /** Returns true while it waits inside its node: in a mailbox, or for a thread. */
+    public final boolean isQueued() {
+        return queuedIn != 0 && queuedIn == receiver.node().incarnation() && receiver.node().up();
+    }
+
+    /** Returns true if the code that handled {@code other} has created it, directly or through others. */
+    public final boolean isCausedBy(Pending other) {
+        Pending earlier = cause;
+        while (earlier != null && earlier != other) {
+            earlier = earlier.cause;
+        }
+        return earlier != null;
+    }
+
+    /** Returns true for the bookkeeping of a library, which is no delivery and is left out of explanations. */
+    public boolean isInternal() {
+        return false;
+    }
+
+    @Override
+    public final void applyTo(World world) {
+        world.deliveries.deliver(this);
     }
 
     /** Returns the position among all messages, timers and tasks created in the execution. */
@@ -37,7 +70,10 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return serial;
     }
 
-    /** Runs the receiver's handler on the calling thread. */
+    /**
+     * Lets it arrive at its node, on the calling thread: runs its code, or {@linkplain Port#queue queues} it in a
+     * mailbox.
+     */
     protected abstract void perform();
 
     /** Returns the text of the contents. Called at most once. */
@@ -75,6 +111,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
             end++;
         }
         return whole.substring(0, end);
+    }
+
+    /** Returns true if it is part of the execution's history. */
+    final boolean isRecorded() {
+        return counter != null;
     }
 
     /** Adds this message, timer or task to the counter that assigns its occurrence. */

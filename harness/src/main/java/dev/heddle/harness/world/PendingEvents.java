@@ -1,8 +1,10 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.disk.PowerLoss;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 
 /** All pending messages, timers and tasks. Additions are recorded in the history. */
@@ -11,8 +13,12 @@ final class PendingEvents {
 
     private final Network network;
     private final Timers timers;
-    private final List<Task> tasks = new ArrayList<>();
-    private final List<Task> tasksToRead = Collections.unmodifiableList(tasks);
+    /** The messages, timers and tasks that can have their turn, in the order in which they became ready. */
+    private final List<Pending> ready = new ArrayList<>();
+    private final List<Pending> readyToRead = Collections.unmodifiableList(ready);
+    /** The ready tasks that run within the current step. They are not recorded. */
+    private final Deque<Task> atOnce = new ArrayDeque<>();
+    private final StepContext context;
     private final History history;
     private final FailureTracker failures;
     /** Null if time is not simulated. */
@@ -25,9 +31,10 @@ final class PendingEvents {
         this.timers = timers;
         this.history = history;
         this.failures = failures;
+        this.context = context;
         time = options.timing().simulated()
                 ? new SimulatedTime(
-                        options.timing().latency(), options.nodes().size(), context, network, tasks, timers)
+                        options.timing().latency(), options.nodes().size(), context, network, ready, timers)
                 : null;
     }
 
@@ -39,7 +46,8 @@ final class PendingEvents {
     void clear(long seed) {
         network.clear();
         timers.clear();
-        tasks.clear();
+        ready.clear();
+        atOnce.clear();
         if (time != null) {
             time.reset(seed);
         }
@@ -53,24 +61,33 @@ final class PendingEvents {
         return timers;
     }
 
-    /** Invalidates the cached next event of simulated time. */
-    void changed() {
+    /** Ends a step. Tasks that should have run within it become steps of their own. */
+    void endStep() {
+        while (!atOnce.isEmpty()) {
+            addReady(atOnce.remove());
+        }
         if (time != null) {
             time.stepped();
         }
     }
 
-    /** Marks a timer as expired, with its message waiting in the mailbox. */
-    void expire(Timer timer) {
-        timers.expire(timer, history.size());
-        if (time != null) {
-            time.expire(timer);
-        }
+    List<Pending> ready() {
+        return readyToRead;
     }
 
-    /** Returns a view of the tasks in the order in which they were submitted. */
-    List<Task> tasks() {
-        return tasksToRead;
+    /** Returns the next task that runs within the current step, or null. */
+    Task nextAtOnce() {
+        return atOnce.peek();
+    }
+
+    /** Returns true if a message or timer that is ready on its arrival is handled in the same step. */
+    boolean runsOnArrival(Pending pending) {
+        return time == null || time.isNextOnItsNode(pending);
+    }
+
+    /** Returns true if something else could run while the running code is preempted. */
+    boolean hasWorkSoon() {
+        return time == null ? !ready.isEmpty() || network.activeCount() + timers.size() > 0 : time.hasWorkSoon();
     }
 
     void add(Message message) {
@@ -90,24 +107,51 @@ final class PendingEvents {
         }
     }
 
-    void add(Task task) {
-        task.join(task.owner().tasks);
-        created(task);
-        tasks.add(task);
-        if (time != null) {
-            time.submit(task);
+    /** Records that a new or arriving message, a timer or a task waits inside its node. */
+    void queue(Pending pending) {
+        pending.queuedIn = pending.receiver().node().incarnation();
+        if (!pending.isRecorded()) {
+            pending.join(pending instanceof Message message
+                    ? network.channel(message.from(), message.to()).occurrences
+                    : pending.receiver().tasks);
+            created(pending);
         }
+    }
+
+    void ready(Pending pending, Runnable turn) {
+        pending.turn = turn;
+        if (pending instanceof Task task && task.runsAtOnce() && !task.isRecorded()) {
+            atOnce.add(task);
+        } else {
+            addReady(pending);
+        }
+    }
+
+    private void addReady(Pending pending) {
+        queue(pending);
+        ready.add(pending);
+        if (time != null) {
+            time.ready(pending);
+        }
+    }
+
+    /** Takes the turn away from a ready message, timer or task. It stays queued. */
+    void withdraw(Pending pending) {
+        if (pending.turn != null && !ready.remove(pending)) {
+            atOnce.remove(pending);
+        }
+        pending.turn = null;
+    }
+
+    /** Removes a queued message, timer or task. */
+    void discard(Pending pending) {
+        withdraw(pending);
+        pending.queuedIn = 0;
     }
 
     boolean contains(Pending pending) {
-        if (pending instanceof Message message) {
-            return message.channel() != null;
-        }
-        return pending instanceof Timer timer ? timer.armed() : tasks.contains(pending);
-    }
-
-    void remove(Task task) {
-        tasks.remove(task);
+        return pending.isQueued() || pending instanceof Message message && message.channel() != null
+                || pending instanceof Timer timer && timer.armed();
     }
 
     /** Replaces a pending message by another one. */
@@ -120,7 +164,8 @@ final class PendingEvents {
     /** Removes everything that a crash of a node loses. */
     void crashed(Node node) {
         timers.removeAll(node);
-        tasks.removeIf(t -> t.owner().node() == node);
+        ready.removeIf(pending -> pending.receiver().node() == node);
+        atOnce.removeIf(task -> task.owner().node() == node);
         network.crashed(node);
     }
 
@@ -132,6 +177,7 @@ final class PendingEvents {
             throw new PowerLoss();
         }
         pending.serial = history.size();
+        pending.cause = context.handled();
         history.created(pending);
     }
 }

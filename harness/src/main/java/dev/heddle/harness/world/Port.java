@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.random.NodeRandom;
@@ -68,53 +69,52 @@ public final class Port {
         return true;
     }
 
-    /**
-     * Lets the running code sleep for some virtual time, while others continue. Returns when the time is over.
-     *
-     * @param sleeper the actor whose code sleeps
-     * @param busy true if the actor can receive nothing meanwhile; false if one of its tasks sleeps
-     */
-    public void sleep(long nanos, Endpoint sleeper, boolean busy) {
-        if (!sleeper.node().up()) {
-            throw new PowerLoss();
-        }
-        if (!context.threads().available()) {
-            pass(nanos);
-        } else {
-            sleep(new WakeUp(sleeper, context.nowNanos() + nanos, context.threads(), false), busy);
-        }
-    }
-
-    /** Sleeps until all current sleepers are due to wake up. Returns false if there are none. */
-    public boolean sleepWithOthers(Endpoint sleeper, boolean busy) {
-        long due = context.threads().lastDueNanos();
-        if (due >= 0) {
-            sleep(new WakeUp(sleeper, due, context.threads(), true), busy);
-        }
-        return due >= 0;
-    }
-
-    private void sleep(WakeUp wakeUp, boolean busy) {
-        Endpoint running = context.running();
-        pendingEvents.add(wakeUp);
-        if (busy) {
-            wakeUp.owner().barrier = new Barrier(wakeUp, 0, wakeUp.owner().barrier);
-            pendingEvents.network().refresh();
-        }
-        context.threads().sleep(wakeUp);
-        context.begin(running);
-    }
-
-    /** Advances the clock without any other effect. */
-    public void pass(long nanos) {
-        context.advanceTo(context.nowNanos() + nanos);
-    }
-
-    /** Reports a submitted task. */
+    /** Reports a task that can run now. */
     public void submit(Task task) {
-        if (task.owner().node().up()) {
-            pendingEvents.add(task);
+        ready(task, task::perform);
+    }
+
+    /** Reports that a new message, or an arriving message or timer, waits in a mailbox. */
+    public void queue(Pending pending) {
+        if (pending.receiver().node().up()) {
+            pendingEvents.queue(pending);
         }
+    }
+
+    /**
+     * Reports that a message, timer or task can be handled next: it is the first of its mailbox, and a thread is free.
+     *
+     * @param turn handles it, when the engine chooses it
+     */
+    public void ready(Pending pending, Runnable turn) {
+        if (pending.receiver().node().up()) {
+            pendingEvents.ready(pending, turn);
+        }
+    }
+
+    /** Reports that a message, timer or task is no longer ready, because something else has come ahead of it. */
+    public void withdraw(Pending pending) {
+        pendingEvents.withdraw(pending);
+    }
+
+    /** Reports that a queued message, timer or task is gone without having had its turn. */
+    public void discard(Pending pending) {
+        pendingEvents.discard(pending);
+    }
+
+    /** Returns the message, timer or task that the running code handles, or null. */
+    public Pending handled() {
+        return context.handled();
+    }
+
+    /** Reports that suspended code goes on. It is the cause of everything that is created in this step. */
+    public void continues(Endpoint owner, Pending handled) {
+        context.begin(owner, handled);
+    }
+
+    /** Reports threads that will wait forever. */
+    public void deadlocked(Deadlock deadlock) {
+        failures.deadlocked(deadlock);
     }
 
     /** Reports an answer to a client. */
@@ -150,9 +150,8 @@ public final class Port {
         failures.uncontrolled(behavior);
     }
 
-    /** Counts another delivery within the current step, such as an unstashed message. */
-    public void countDelivery() {
-        context.countDelivery();
+    /** Reports that an actor handles a stashed message. Ends the step if that seems to be endless. */
+    public void unstashes() {
         if (context.deliveriesInStep() > MAX_DELIVERIES_PER_STEP) {
             failures.uncontrolled(UncontrolledBehavior.endlessStash(
                     context.running().name(), MAX_DELIVERIES_PER_STEP, failures.failure()));

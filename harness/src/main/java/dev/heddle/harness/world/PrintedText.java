@@ -46,8 +46,10 @@ public final class PrintedText extends OutputStream {
         ApplicationLog log = ApplicationLog.current();
         if (log == null) {
             terminal.write(bytes, offset, length);
-        } else if (log.recording()) {
-            log.print(level, new String(bytes, offset, length, charset));
+        } else {
+            String text = new String(bytes, offset, length, charset);
+            log.remember(text);
+            log.print(level, text);
         }
     }
 

@@ -7,7 +7,7 @@ import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Execution of a task that an actor submitted to its dispatcher, such as the body of a future. */
+/** Execution of a {@link Task}. */
 public record Run(String owner, String task, int occurrence) implements Handover {
     public static final Verb VERB = new Verb("run n1 TASK#1", (form, rest) -> {
         Owned owned = form.owned(rest, "#");
@@ -31,7 +31,9 @@ public record Run(String owner, String task, int occurrence) implements Handover
 
     @Override
     public Pending find(World world, Match match) {
-        List<Task> own = world.tasks().stream().filter(t -> t.owner().name().equals(owner)).toList();
+        List<Pending> own = world.ready().stream()
+                .filter(item -> item instanceof Task && item.receiver().name().equals(owner))
+                .toList();
         return match.pick(own, task, occurrence);
     }
 

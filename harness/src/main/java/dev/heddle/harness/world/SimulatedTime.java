@@ -1,10 +1,12 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Latency;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Simulated time: every message and task takes a latency, every timer fires when it is due, and the earliest of them
@@ -12,21 +14,33 @@ import java.util.List;
  *
  * <p>An ordinary latency is a hash of the seed, the link and the time of sending. So it stays the same if something
  * unrelated is removed from the execution.
+ *
+ * <p>Within a node, the latency is the wait for a thread. Each actor has its own order of magnitude in each execution,
+ * so that one actor can fall far behind another, like a thread of low priority in PCT (Burckhardt et al., ASPLOS 2010).
  */
 public final class SimulatedTime {
     private static final int NANOS = 1000;
     private static final long LARGEST_UNIT = 10_000_000_000L;
-    /** The latencies within a node, in microseconds; each execution draws a narrower range. */
-    private static final Latency WITHIN_NODE = new Latency(1, 20_000, 0);
+    /** The latencies of a database or service, in microseconds; each execution draws a narrower range. */
+    private static final Latency TO_SERVICE = new Latency(1, 20_000, 0);
+    /** Each execution draws the typical wait of its slowest actor from this range, in microseconds. */
+    private static final LogUniform SLOWEST_MICROS = new LogUniform(100, 4_000);
+    /** The ratio between the typical waits of the slowest and the fastest actor, as a power of two. */
+    private static final int OCTAVES = 9;
+    /** The longest ordinary stall. If a node is busy for longer, its waits shrink, so that they do not add up. */
+    public static final long STALL_NANOS = 10_000_000;
+    private static final int BUSY_SPEED_UP = 500;
 
     private final Latency between;
     private final int ends;
     private final StepContext context;
     private final Network network;
-    private final List<Task> tasks;
+    private final List<Pending> ready;
     private final Timers timers;
     private final Link[] links;
     private long seed;
+    private double slowestMicros;
+    private int holds;
     private boolean lossless;
     private boolean usesServices;
     private boolean known;
@@ -46,12 +60,12 @@ public final class SimulatedTime {
     }
 
     SimulatedTime(
-            Latency between, int nodes, StepContext context, Network network, List<Task> tasks, Timers timers) {
+            Latency between, int nodes, StepContext context, Network network, List<Pending> ready, Timers timers) {
         this.between = between;
         ends = nodes + 1;
         this.context = context;
         this.network = network;
-        this.tasks = tasks;
+        this.ready = ready;
         this.timers = timers;
         links = new Link[ends * ends];
     }
@@ -59,6 +73,8 @@ public final class SimulatedTime {
     void reset(long newSeed) {
         seed = newSeed;
         Arrays.fill(links, null);
+        slowestMicros = SLOWEST_MICROS.quantile(unit(Mix64.mix(seed)));
+        holds = 0;
         lossless = false;
         usesServices = false;
         known = false;
@@ -88,6 +104,22 @@ public final class SimulatedTime {
     /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
         link(from, to).delayNanos = nanos;
+    }
+
+    /** Gives an actor no thread until the given time. */
+    public void hold(Endpoint actor, long untilNanos) {
+        holds++;
+        actor.heldUntilNanos = untilNanos;
+        for (Pending pending : ready) {
+            if (pending.receiver() == actor) {
+                pending.dueNanos = Math.max(pending.dueNanos, untilNanos);
+            }
+        }
+    }
+
+    /** Returns the number of times that an actor was held in this execution. */
+    public int holds() {
+        return holds;
     }
 
     /** Pauses a node until the given time. Its clocks keep running. */
@@ -137,27 +169,71 @@ public final class SimulatedTime {
         return !lost || network.keepsOrder();
     }
 
-    /** Sets the time at which a task runs. */
-    void submit(Task task) {
-        Node node = task.owner().node();
+    /** Sets the time at which a ready message, timer or task has its turn. */
+    void ready(Pending pending) {
+        Node node = pending.receiver().node();
         Link link = link(node, node);
-        task.dueNanos = context.nowNanos() + latency(link, draw(link));
-        if (task.isServiceExchange()) {
+        long now = context.nowNanos();
+        long nanos = link.delayNanos;
+        link.delayNanos = 0;
+        if (pending instanceof Task task && task.isServiceExchange()) {
             usesServices = true;
-            task.dueNanos += node.slowCallNanos;
+            nanos += latency(link, draw(link)) + node.slowCallNanos;
             node.slowCallNanos = 0;
+        } else if (pending instanceof Task task && task.isPreempted()) {
+            nanos += STALL_NANOS >> (Mix64.mix(seed, task.text().hashCode()) >>> 62) * 2;
+        } else {
+            node.busySinceNanos = now > node.busyUntilNanos ? now : node.busySinceNanos;
+            long wait = waitNanos(pending, link);
+            wait = now - node.busySinceNanos > STALL_NANOS ? wait / BUSY_SPEED_UP : wait;
+            node.busyUntilNanos = Math.max(node.busyUntilNanos, now + wait);
+            nanos += wait;
         }
+        pending.dueNanos = Math.max(now + nanos, pending.receiver().heldUntilNanos);
+    }
+
+    /** Returns the wait for a thread, in whole microseconds. An actor's messages and tasks have separate priorities. */
+    private long waitNanos(Pending pending, Link link) {
+        long priority = Mix64.mix(seed, pending.receiver().name().hashCode() + (pending instanceof Task ? 1 : 0));
+        double typical = slowestMicros / (1 << (priority >>> 1) % OCTAVES);
+        double unit = unit(draw(link));
+        return (long) Math.ceil(typical * (0.25 + 2 * unit * unit)) * NANOS;
+    }
+
+    /** Returns true if nothing else is due on the node of a ready message or timer before its turn. */
+    boolean isNextOnItsNode(Pending pending) {
+        if (pending.receiver().heldUntilNanos > context.nowNanos()) {
+            return false;
+        }
+        return !isAnyDue(pending.dueNanos, other -> other != pending
+                && other.receiver().node() == pending.receiver().node());
+    }
+
+    /** Returns true if something is due within the longest ordinary stall. */
+    boolean hasWorkSoon() {
+        return isAnyDue(context.nowNanos() + STALL_NANOS, other -> true);
+    }
+
+    private boolean isAnyDue(long nanos, Predicate<Pending> counts) {
+        boolean due = false;
+        for (int i = 0; i < ready.size() && !due; i++) {
+            due = ready.get(i).dueNanos <= nanos && counts.test(ready.get(i));
+        }
+        for (int i = 0; i < network.activeCount() && !due; i++) {
+            due = network.active(i).get(0).dueNanos <= nanos && counts.test(network.active(i).get(0));
+        }
+        for (int i = 0; i < timers.size() && !due; i++) {
+            due = timers.get(i).dueNanos <= nanos && counts.test(timers.get(i));
+        }
+        return due;
     }
 
     /** Sets the time at which a timer fires: at least a microsecond from now, so that time goes on. */
     void arm(Timer timer) {
         timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS);
-    }
-
-    /** Sets the time at which an actor handles the message of a timer that has expired. */
-    void expire(Timer timer) {
-        Link link = link(timer.owner().node(), timer.owner().node());
-        timer.dueNanos = context.nowNanos() + latency(link, draw(link));
+        if (!timer.isExact()) {
+            timer.dueNanos += waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
+        }
     }
 
     private Link link(Node from, Node to) {
@@ -170,7 +246,7 @@ public final class SimulatedTime {
 
     /** Draws the latencies of a link. They do not depend on the number of nodes. */
     private Link drawLink(Node from, Node to) {
-        Latency latency = from == to ? WITHIN_NODE : between;
+        Latency latency = from == to ? TO_SERVICE : between;
         Link link = new Link();
         link.seed = Mix64.mix(Mix64.mix(seed, from == null ? -1 : from.index()), to.index());
         Rng rng = new Rng(link.seed);
@@ -209,34 +285,18 @@ public final class SimulatedTime {
                 first = earlier(first, channel.get(i));
             }
         }
-        for (int i = 0; i < tasks.size(); i++) {
-            first = earlier(first, tasks.get(i));
+        for (int i = 0; i < ready.size(); i++) {
+            first = earlier(first, ready.get(i));
         }
-        first = timers.before(first);
+        for (int i = 0; i < timers.size(); i++) {
+            first = earlier(first, timers.get(i));
+        }
         next = first;
         nextNanos = first == null ? Long.MAX_VALUE : Math.max(context.nowNanos(), dueNanos(first));
-        if (first instanceof Timer timer && waits(timer)) {
-            next = new Expire.Expiry(timer);
-        }
-    }
-
-    /**
-     * Returns true if the actor is about to receive something else when the timer expires. The timer's own message then
-     * waits in the mailbox, where cancelling the timer no longer removes it.
-     */
-    private boolean waits(Timer timer) {
-        long soon = timer.dueNanos + WITHIN_NODE.mostMicros() * NANOS;
-        boolean waits = false;
-        if (timer.armed() && timer.canWait()) {
-            for (int c = 0; c < network.activeCount() && !waits; c++) {
-                waits = network.active(c).to() == timer.owner() && network.active(c).get(0).dueNanos <= soon;
-            }
-        }
-        return waits;
     }
 
     /** Returns the event that is due first; {@code a} may be null. */
-    static Pending earlier(Pending a, Pending b) {
+    private static Pending earlier(Pending a, Pending b) {
         if (a == null) {
             return b;
         }

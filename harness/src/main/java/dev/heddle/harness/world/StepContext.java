@@ -10,13 +10,18 @@ final class StepContext {
      */
     private static final long END_NANOS = 7_258_118_400_000_000_000L;
 
+    /** Internal steps count a little, so that a limit of deliveries also ends an endless series of them. */
+    private static final int INTERNAL_STEPS_PER_DELIVERY = 15;
+
     private final boolean simulated;
     private final NodeRandom ownerless = new NodeRandom();
     private final ExecutionThreads threads = new ExecutionThreads();
     private long nowNanos;
     private long deliveries;
     private long deliveriesBefore;
+    private long internalSteps;
     private Endpoint running;
+    private Pending handled;
     private int acted;
 
     StepContext(boolean simulated) {
@@ -29,7 +34,9 @@ final class StepContext {
         nowNanos = World.EPOCH_NANOS;
         deliveries = 0;
         deliveriesBefore = 0;
+        internalSteps = 0;
         running = null;
+        handled = null;
         acted = NOBODY;
     }
 
@@ -39,14 +46,25 @@ final class StepContext {
         deliveriesBefore = deliveries;
     }
 
-    /** Sets the running actor. */
-    void begin(Endpoint receiver) {
+    /**
+     * Sets the running actor.
+     *
+     * @param pending the message, timer or task that it handles, or null
+     */
+    void begin(Endpoint receiver, Pending pending) {
         running = receiver;
+        handled = pending;
         acted(receiver.node());
     }
 
     void end() {
         running = null;
+        handled = null;
+    }
+
+    /** Returns the message, timer or task that the running code handles, or null. */
+    Pending handled() {
+        return handled;
     }
 
     /** Sets the acting node of the step. */
@@ -67,8 +85,11 @@ final class StepContext {
         return nanos < 0 ? END_NANOS : Math.min(nanos, END_NANOS);
     }
 
-    void countDelivery() {
-        deliveries++;
+    /** @param internal true for a step of a library's bookkeeping */
+    void countDelivery(boolean internal) {
+        if (!internal || ++internalSteps % INTERNAL_STEPS_PER_DELIVERY == 0) {
+            deliveries++;
+        }
     }
 
     /** Returns the index of the acting node, or -1. */

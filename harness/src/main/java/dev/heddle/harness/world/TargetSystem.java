@@ -6,11 +6,24 @@ import dev.heddle.harness.schedule.StableText;
 /**
  * The actor system under test. Each coordinator has one.
  *
- * <p>Every method runs on the calling thread, and nothing continues after it has returned.
+ * <p>Only one thread runs at a time; see {@link ExecutionThreads}.
  */
 public interface TargetSystem extends AutoCloseable {
     /** Starts a node. {@link Node#incarnation} is 1 for a boot and higher for a recovery. */
     void start(Node node);
+
+    /** Ends the code of a node that waits or is preempted. The node is already marked as down. */
+    default void abandon(Node node) {}
+
+    /** Returns true while code is preempted, so that the state of its node may be half changed. */
+    default boolean isPreempted() {
+        return false;
+    }
+
+    /** Runs the engine's code, which may call the scenario's functions and read the application's objects. */
+    default void observe(Runnable engine) {
+        engine.run();
+    }
 
     /** Stops a node and all its actors. The node is already marked as down. */
     void stop(Node node);

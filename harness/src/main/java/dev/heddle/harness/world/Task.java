@@ -2,7 +2,7 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.schedule.Event;
 
-/** A task that an actor submitted to its dispatcher, such as the body of a future. */
+/** Work within a node that is no message: the body of a future, the start of an actor, a thread that continues. */
 public abstract non-sealed class Task extends Pending {
     protected Task(Endpoint owner) {
         super(owner);
@@ -18,9 +18,14 @@ public abstract non-sealed class Task extends Pending {
         return false;
     }
 
-    @Override
-    public final void applyTo(World world) {
-        world.run(this);
+    /** Returns true if the task continues preempted code, which waits longer for a thread than other work. */
+    protected boolean isPreempted() {
+        return false;
+    }
+
+    /** Returns true if the task runs within the step that makes it ready, unless that step ends by waiting. */
+    protected boolean runsAtOnce() {
+        return false;
     }
 
     @Override

@@ -23,39 +23,13 @@ public abstract non-sealed class Timer extends Pending {
         return deadlineNanos;
     }
 
-    /** Returns true if the timer has expired, so that it can no longer be cancelled, but its message still waits. */
-    public final boolean expired() {
-        return index < 0 && isAwaited();
-    }
-
-    /** Returns true if this timer is the actor's {@link Barrier}. */
-    final boolean isAwaited() {
-        return owner().barrier != null && owner().barrier.timer() == this;
-    }
-
-    /** Returns true if another timer of the actor has to fire first. */
-    final boolean isHeld() {
-        return owner().barrier != null && owner().barrier.timer() != this;
-    }
-
     /**
-     * Returns true if the actor can receive the timer's message next. Messages that the actor sent to itself before it
-     * armed the timer come first, and so do the messages of timers that expired earlier. A sleeping actor has to wake
-     * up first.
-     */
-    public final boolean mayFire() {
-        Channel own = owner().channelTo(owner());
-        long since = isAwaited() ? owner().barrier.serial() : serial;
-        return !isHeld() && (own == null || own.size() == 0 || own.get(0).serial >= since);
-    }
-
-    /**
-     * Returns true if expiring the timer now could change the outcome: another message can reach the actor first, and
-     * the timer's message {@linkplain #outlivesCancelling() survives cancellation}.
+     * Returns true if it can change the outcome that the timer expires now and is handled later: another message can
+     * reach the actor in between, and the timer's message {@linkplain #outlivesCancelling() survives cancellation}.
      */
     public final boolean mayExpire(World world) {
         boolean busy = false;
-        if (canWait()) {
+        if (outlivesCancelling()) {
             for (int i = 0; i < world.channelCount() && !busy; i++) {
                 busy = world.channel(i).to() == owner();
             }
@@ -63,27 +37,19 @@ public abstract non-sealed class Timer extends Pending {
         return busy;
     }
 
-    /** Returns true if the timer can expire while its message waits behind others. */
-    final boolean canWait() {
-        return owner().barrier == null && outlivesCancelling();
+    /** Returns true if the timer sends a message that is still handled if the timer is cancelled after its expiry. */
+    protected boolean outlivesCancelling() {
+        return false;
     }
 
-    /**
-     * Returns true if the timer's message is still handled when the timer is cancelled after it has expired. Otherwise
-     * expiry need not be simulated separately from firing.
-     */
-    protected boolean outlivesCancelling() {
+    /** Returns false if the timer's code waits for a thread like a task, so that it runs a little late. */
+    protected boolean isExact() {
         return true;
     }
 
-    /** Returns true until the timer fires, expires, is cancelled or its node crashes. */
+    /** Returns true until the timer expires, is cancelled or its node crashes. */
     public final boolean armed() {
         return index >= 0;
-    }
-
-    @Override
-    public final void applyTo(World world) {
-        world.fire(this);
     }
 
     @Override

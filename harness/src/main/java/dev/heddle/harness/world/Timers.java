@@ -1,60 +1,23 @@
 package dev.heddle.harness.world;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 
 /** The armed timers. Their order is the same in every run, but has no meaning. */
 final class Timers {
-    private final boolean ordered;
     private Timer[] armed = new Timer[32];
     private int size;
-    private final List<Timer> expired = new ArrayList<>();
-    private final List<Timer> expiredToRead = Collections.unmodifiableList(expired);
 
-    /** @param ordered true if only the timer that is due first may fire */
-    Timers(boolean ordered) {
-        this.ordered = ordered;
+    int size() {
+        return size;
     }
 
-    /** Returns the number of timers that may fire now. */
-    int choices() {
-        if (!ordered) {
-            return size;
-        }
-        return expired.isEmpty() ? Math.min(1, size) : earliest() == null ? 0 : 1;
+    Timer get(int i) {
+        return armed[i];
     }
 
-    Timer choice(int i) {
-        return ordered ? earliest() : armed[i];
-    }
-
-    /** Returns all armed timers. */
     List<Timer> all() {
         return List.of(Arrays.copyOf(armed, size));
-    }
-
-    /** Returns the expired timers whose messages are still waiting, in the order of their expiry. */
-    List<Timer> expired() {
-        return expiredToRead;
-    }
-
-    /** Returns the timers of an endpoint that may fire now or have expired. */
-    List<Timer> choicesOf(String owner) {
-        List<Timer> found = new ArrayList<>();
-        for (int i = 0; i < choices(); i++) {
-            Timer timer = choice(i);
-            if (timer.owner().name().equals(owner)) {
-                found.add(timer);
-            }
-        }
-        for (Timer timer : expired) {
-            if (timer.owner().name().equals(owner)) {
-                found.add(timer);
-            }
-        }
-        return found;
     }
 
     void add(Timer timer) {
@@ -65,21 +28,7 @@ final class Timers {
         armed[size++] = timer;
     }
 
-    /** Marks an armed timer as expired, so that it can no longer be cancelled. */
-    void expire(Timer timer, long serial) {
-        remove(timer);
-        expired.add(timer);
-        timer.owner().barrier = new Barrier(timer, serial, null);
-    }
-
     void remove(Timer timer) {
-        if (timer.isAwaited()) {
-            timer.owner().barrier = timer.owner().barrier.outer();
-        }
-        if (timer.index < 0) {
-            expired.remove(timer);
-            return;
-        }
         Timer last = armed[--size];
         armed[size] = null;
         if (last != timer) {
@@ -90,54 +39,24 @@ final class Timers {
     }
 
     void removeAll(Node node) {
-        for (int i = expired.size() - 1; i >= 0; i--) {
-            if (expired.get(i).owner().node() == node) {
-                expired.remove(i).owner().barrier = null;
-            }
-        }
         for (int i = size - 1; i >= 0; i--) {
             if (armed[i].owner().node() == node) {
-                armed[i].owner().barrier = null;
                 remove(armed[i]);
             }
         }
     }
 
     void clear() {
-        expired.clear();
         while (size > 0) {
             remove(armed[size - 1]);
         }
     }
 
-    /** Returns the earlier of {@code event} and the next timer that may fire, or null if neither exists. */
-    Pending before(Pending event) {
-        Pending first = event;
-        for (int i = 0; i < size; i++) {
-            first = earlier(first, armed[i]);
-        }
-        for (int i = 0; i < expired.size(); i++) {
-            first = earlier(first, expired.get(i));
-        }
-        return first;
-    }
-
-    /** Returns {@code timer} if it may fire and is due earlier, otherwise {@code first}. */
-    private static Pending earlier(Pending first, Timer timer) {
-        return SimulatedTime.earlier(first, timer) == timer && timer.mayFire() ? timer : first;
-    }
-
-    /**
-     * Returns the timer that is due first (the one armed first if there are several), or null. Blocked timers do not
-     * count.
-     */
+    /** Returns the timer that is due first (the one armed first if there are several), or null. */
     Timer earliest() {
         Timer earliest = null;
         for (int i = 0; i < size; i++) {
             Timer t = armed[i];
-            if (t.isHeld()) {
-                continue;
-            }
             if (earliest == null
                     || t.deadlineNanos() < earliest.deadlineNanos()
                     || t.deadlineNanos() == earliest.deadlineNanos() && t.serial < earliest.serial) {

@@ -1,16 +1,17 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.disk.DiskPoint;
-import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +24,8 @@ public final class World implements Cluster {
     /** The virtual time at which every execution begins: 2000-01-01T00:00:00Z, in nanoseconds. */
     public static final long EPOCH_NANOS = 946_684_800_000_000_000L;
 
+    final PendingEvents pendingEvents;
+    final Deliveries deliveries;
     private final WorldOptions options;
     private final NodeSet nodes;
     private final Endpoints endpoints = new Endpoints();
@@ -32,8 +35,8 @@ public final class World implements Cluster {
     private final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
-    private final Timers timers;
-    private final PendingEvents pendingEvents;
+    private final Timers timers = new Timers();
+    private final Preemptions preemptions = new Preemptions(this);
     private final FairEnd fairEnd;
     private final Port port;
     private final Views views = new Views();
@@ -47,9 +50,9 @@ public final class World implements Cluster {
         nodes = new NodeSet(options.nodes());
         failures = new FailureTracker(nodes);
         context = new StepContext(options.timing().simulated());
-        timers = new Timers(options.timing().model() == Timing.Model.ORDERED);
         network = new Network(options.network(), nodes.all().size());
         pendingEvents = new PendingEvents(options, network, timers, history, failures, context);
+        deliveries = new Deliveries(pendingEvents, context, history, failures);
         fairEnd = new FairEnd(nodes.all(), pendingEvents);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);
         reset(0);
@@ -71,6 +74,7 @@ public final class World implements Cluster {
         fairEnd.clear();
         context.reset(seed);
         failures.clear();
+        preemptions.clear();
         startedFirst = 0;
         views.forget();
     }
@@ -86,25 +90,39 @@ public final class World implements Cluster {
         system.reset();
     }
 
+    /** Runs an execution; see {@link ExecutionThreads#run}. */
+    public void run(BooleanSupplier nextStep) {
+        threads().run(nextStep, () -> nodes().forEach(node -> node.whileMute(() -> system.abandon(node))),
+                system::observe);
+    }
+
     /** Performs an action and records it. */
     public void apply(Action action) {
         history.performed(action, simulated() ? action instanceof At.Intervention : !fairEnd.begun());
         context.nextStep();
         log.nextStep();
         failures.nextStep(action);
+        preemptions.nextStep(action);
         action.applyTo(this);
+        deliveries.runAtOnce();
         endStep();
     }
 
     /** Ends the faults of the current step and discards the caches. May be called repeatedly. */
     public void endStep() {
-        threads().endStep();
-        pendingEvents.changed();
-        views.forget();
+        if (!threads().isHandingOver()) {
+            threads().endStep();
+            pendingEvents.endStep();
+            views.forget();
+        }
     }
 
     public ExecutionThreads threads() {
         return context.threads();
+    }
+
+    public Preemptions preemptions() {
+        return preemptions;
     }
 
     /** Returns the port for the adapter of the system under test. */
@@ -145,29 +163,24 @@ public final class World implements Cluster {
         return network.active(i);
     }
 
-    /** Returns the number of timers that may fire now. */
+    /** Returns the number of armed timers. */
     public int timerCount() {
-        return timers.choices();
+        return timers.size();
     }
 
-    /** Returns the i-th timer that may fire now, in an order that is the same in every run. */
+    /** Returns the i-th armed timer, in an order that is the same in every run. */
     public Timer timer(int i) {
-        return timers.choice(i);
+        return timers.get(i);
     }
 
-    /** Returns the expired timers whose messages are still waiting, in the order of their expiry. */
-    public List<Timer> expired() {
-        return timers.expired();
-    }
-
-    /** Returns all armed timers, including those that may not fire now. */
+    /** Returns all armed timers. */
     public List<Timer> armed() {
         return timers.all();
     }
 
-    /** Returns the tasks that may run now, in the order in which they were submitted. */
-    public List<Task> tasks() {
-        return pendingEvents.tasks();
+    /** Returns the messages, timers and tasks that can have their turn inside their nodes, the oldest first. */
+    public List<Pending> ready() {
+        return pendingEvents.ready();
     }
 
     /** Returns true if messages and timers follow simulated time. */
@@ -294,6 +307,11 @@ public final class World implements Cluster {
         return failures.changed();
     }
 
+    @Override
+    public Deadlock deadlock() {
+        return failures.deadlock();
+    }
+
     /** Returns the node with a name, or null. */
     public Node node(String name) {
         return endpoints.node(name);
@@ -304,9 +322,12 @@ public final class World implements Cluster {
         return endpoints.channel(from, to);
     }
 
-    /** Returns the timers of an endpoint that may fire now or have expired. */
-    public List<Timer> timersOf(String owner) {
-        return timers.choicesOf(owner);
+    /** Returns the timers of an endpoint that are armed, or have expired and are ready. */
+    List<Pending> timersOf(String owner) {
+        List<Pending> found = new ArrayList<>(ready());
+        found.addAll(armed());
+        found.removeIf(pending -> !(pending instanceof Timer) || !pending.receiver().name().equals(owner));
+        return found;
     }
 
     /** Returns the client with a name. Creates it if it does not exist. */
@@ -324,12 +345,12 @@ public final class World implements Cluster {
     /** Boots or recovers a node. */
     public void start(Node node) {
         if (node.incarnation() == 0) {
-            context.countDelivery();
+            context.countDelivery(false);
             startedFirst += clients.events().isEmpty() || node.reserved() ? 1 : 0;
         }
         nodes.up(node, seed);
         network.refresh();
-        context.begin(node.endpoint());
+        context.begin(node.endpoint(), null);
         system.start(node);
         context.end();
     }
@@ -375,42 +396,11 @@ public final class World implements Cluster {
     }
 
     private void stopCrashed(Node node) {
-        context.threads().abandon(node);
+        system.abandon(node);
         context.acted(node);
         pendingEvents.crashed(node);
         system.stop(node);
         node.handle(null);
-    }
-
-    void deliver(Message message) {
-        network.remove(message);
-        String changed = message.changedText();
-        if (changed != null) {
-            failures.changed(message, changed);
-        }
-        handOver(message, message.to());
-    }
-
-    /** Expires a timer. Its message waits behind everything that the actor can receive now. */
-    void expire(Timer timer) {
-        context.advanceTo(timer.deadlineNanos());
-        arrived(timer);
-        pendingEvents.expire(timer);
-    }
-
-    void fire(Timer timer) {
-        boolean awaited = timer.isAwaited();
-        timers.remove(timer);
-        if (awaited) {
-            network.refresh();
-        }
-        context.advanceTo(timer.deadlineNanos());
-        handOver(timer, timer.owner());
-    }
-
-    void run(Task task) {
-        pendingEvents.remove(task);
-        handOver(task, task.owner());
     }
 
     /** Returns true if clients send this command to a node. */
@@ -429,22 +419,5 @@ public final class World implements Cluster {
     /** Duplicates a message, even if its sender has crashed. */
     public void duplicate(Message message) {
         pendingEvents.add(clients.duplicated(message));
-    }
-
-    /** Advances the clock to the time at which a message, timer or task reaches its actor in simulated time. */
-    private void arrived(Pending pending) {
-        context.advanceTo(Math.max(pending.dueNanos, pending.receiver().node().pausedUntilNanos));
-    }
-
-    private void handOver(Pending pending, Endpoint receiver) {
-        arrived(pending);
-        context.countDelivery();
-        context.begin(receiver);
-        try {
-            pending.perform();
-        } catch (PowerLoss end) {
-            // The node has crashed in its handler, or the handler would never have returned.
-        }
-        context.end();
     }
 }

@@ -1,0 +1,83 @@
+package dev.heddle.harness.fault;
+
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.ExternalAction;
+import dev.heddle.harness.world.SimulatedTime;
+import dev.heddle.harness.world.World;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A short stall in simulated time: an actor and its tasks, or a thread, get no processor. It is no fault, because it
+ * happens on every machine.
+ *
+ * @param millis the length of the stall, in milliseconds
+ */
+public record Hold(String owner, long millis) implements ExternalAction {
+    private static final int NANOS = 1_000_000;
+    /** More stalls could add up to a time that a correct program does not allow for. */
+    private static final int MAX_PER_EXECUTION = 3;
+
+    public static final Verb VERB = new Verb("hold n1/worker for 5ms", Hold::read);
+    public static final Move MOVE = new Move("hold", 0.002, 0.2) {
+        @Override
+        public boolean needsSimulatedTime() {
+            return true;
+        }
+
+        @Override
+        public int count(World world) {
+            return world.time().holds() < MAX_PER_EXECUTION ? world.ready().size() : 0;
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            int longest = (int) (SimulatedTime.STALL_NANOS / NANOS);
+            return new Hold(world.ready().get(i).receiver().name(), rng.nextBetween(1, longest));
+        }
+    };
+
+    private static Event read(Form form, String rest) {
+        String[] words = rest.split(" ");
+        if (words.length != 3 || !words[1].equals("for") || !words[2].endsWith("ms")) {
+            throw form.mismatch();
+        }
+        return new Hold(form.name(words[0]), form.number(words[2].substring(0, words[2].length() - "ms".length())));
+    }
+
+    @Override
+    public String line() {
+        return "hold " + owner + " for " + millis + "ms";
+    }
+
+    @Override
+    public String words(UnaryOperator<String> shown) {
+        return owner + " gets no processor for " + millis + " ms";
+    }
+
+    @Override
+    public List<String> nodes() {
+        return List.of(Event.nodeOf(owner));
+    }
+
+    @Override
+    public boolean faultFree() {
+        return true;
+    }
+
+    @Override
+    public boolean possible(World world) {
+        return world.simulated() && world.node(Event.nodeOf(owner)) != null;
+    }
+
+    @Override
+    public void applyTo(World world) {
+        Endpoint actor = world.port().endpoint(world.node(Event.nodeOf(owner)), owner);
+        world.time().hold(actor, world.nowNanos() + millis * NANOS);
+    }
+}

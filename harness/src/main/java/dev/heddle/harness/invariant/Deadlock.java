@@ -1,0 +1,12 @@
+package dev.heddle.harness.invariant;
+
+import java.util.List;
+
+/**
+ * Threads that will wait forever.
+ *
+ * @param nodes the names of their nodes
+ * @param kind a word for the kind of deadlock
+ * @param description one line that tells who waits for whom, and where
+ */
+public record Deadlock(List<String> nodes, String kind, String description) {}

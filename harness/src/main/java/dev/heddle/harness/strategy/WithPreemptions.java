@@ -1,0 +1,32 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.World;
+
+/** Delegates to another strategy, and lets the world preempt running code at random places. */
+public final class WithPreemptions implements Strategy {
+    private final Strategy strategy;
+    /** Null after the first choice. */
+    private Rng rng;
+
+    /** @param rng not shared with the strategy */
+    public WithPreemptions(Strategy strategy, Rng rng) {
+        this.strategy = strategy;
+        this.rng = rng;
+    }
+
+    @Override
+    public Action choose(World world) {
+        if (rng != null) {
+            world.preemptions().search(rng);
+            rng = null;
+        }
+        return strategy.choose(world);
+    }
+
+    @Override
+    public boolean atOnce() {
+        return strategy.atOnce();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Verb;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Arrival of a message, or of the message of an expired timer, in a mailbox. The actor handles it in a later step,
+ * which is a {@link Deliver} or {@link Fire} of the same message or timer. Without such an event, it arrives and is
+ * handled in one step.
+ */
+public record Arrive(Handover handover) implements ReplayableEvent {
+    public static final Verb OF_MESSAGE =
+            new Verb("arrive n1 -> n2 MESSAGE #1", (form, rest) -> new Arrive(new Deliver(form.envelope(rest))));
+    public static final Verb OF_TIMER =
+            new Verb("expire n1 TIMER #1", (form, rest) -> new Arrive(Fire.read(form, rest)));
+
+    @Override
+    public String line() {
+        String line = handover.line();
+        return (handover instanceof Fire ? "expire" : "arrive") + line.substring(line.indexOf(' '));
+    }
+
+    @Override
+    public String words(UnaryOperator<String> shown) {
+        if (handover instanceof Fire fire) {
+            return "the timer " + shown.apply(fire.timer()) + " of " + fire.owner()
+                    + " expires, and its message waits in the mailbox";
+        }
+        return ((Deliver) handover).message().words(shown) + " arrives, and waits in the mailbox";
+    }
+
+    @Override
+    public List<String> nodes() {
+        return handover.nodes();
+    }
+
+    @Override
+    public boolean concerns(String node) {
+        return handover.concerns(node);
+    }
+
+    @Override
+    public boolean faultFree() {
+        return true;
+    }
+
+    @Override
+    public Action find(World world, Match match) {
+        Pending found = handover.find(world, match);
+        return found == null || found.isQueued() ? null : new Arrival(found);
+    }
+
+    @Override
+    public String hindrance(World world) {
+        return handover.hindrance(world);
+    }
+
+    /** The arrival of one message or timer. */
+    public record Arrival(Pending pending) implements Action {
+        @Override
+        public void applyTo(World world) {
+            world.deliveries.arrive(pending);
+        }
+
+        @Override
+        public Event toEvent() {
+            return new Arrive((Handover) pending.toEvent());
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.random.LogUniform;
+import dev.heddle.harness.random.Rng;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides at which places running code is preempted.
+ *
+ * <p>A replay is told in advance, by {@link Preempt} events. A search cannot know which places the next step will
+ * reach. It decides when the code is there, and inserts the event into the history before the current step.
+ */
+public final class Preemptions {
+    /** The share of a search's executions that have preemptions. */
+    private static final double SHARE = 0.6;
+    private static final int MAX_PER_EXECUTION = 4;
+    /** Each execution draws the probability of a preemption at an operation on shared memory from this range. */
+    private static final LogUniform CHANCE = new LogUniform(0.002, 0.5);
+    /** The factor for memory that only one actor, task or thread has touched so far. */
+    private static final double UNSHARED = 0.1;
+
+    private final World world;
+    private final List<Planned> planned = new ArrayList<>();
+    /** The number of operations in the current step, by owner and place. */
+    private final Map<Place, Integer> reached = new HashMap<>();
+    private Rng rng;
+    private double chance;
+    private int left;
+    /** The time of the step before the current step, or -1 if a search must not preempt the current step. */
+    private long beforeNanos;
+
+    private record Place(Endpoint owner, String place) {}
+
+    private static final class Planned {
+        final Preempt event;
+        int ahead;
+
+        Planned(Preempt event) {
+            this.event = event;
+            ahead = event.occurrence();
+        }
+    }
+
+    Preemptions(World world) {
+        this.world = world;
+    }
+
+    void clear() {
+        planned.clear();
+        left = 0;
+    }
+
+    /** Draws the preemptions of the rest of this execution from a generator. */
+    public void search(Rng source) {
+        rng = source;
+        left = rng.chance(SHARE) ? 1 + rng.nextInt(MAX_PER_EXECUTION) : 0;
+        chance = CHANCE.next(rng);
+    }
+
+    void plan(Preempt event) {
+        planned.add(new Planned(event));
+    }
+
+    /** Called before a step. A schedule has room for a preemption only before a plain delivery. */
+    void nextStep(Action action) {
+        if (!reached.isEmpty()) {
+            reached.clear();
+        }
+        beforeNanos = action instanceof Pending && !world.fairEnd().begun() ? world.nowNanos() : -1;
+    }
+
+    /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
+    public boolean arePossible() {
+        return left > 0 || !planned.isEmpty();
+    }
+
+    /**
+     * Called before an operation. Returns true if the running code has to stop there.
+     *
+     * @param shared true if others are known to touch the same memory
+     * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
+     */
+    public boolean reach(Endpoint owner, String place, boolean shared, BooleanSupplier canStop) {
+        if (isPlanned(owner, place)) {
+            return canStop.getAsBoolean();
+        } else if (left == 0 || beforeNanos < 0) {
+            return false;
+        }
+        int occurrence = reached.merge(new Place(owner, place), 1, Integer::sum);
+        if (!rng.chance(shared ? chance : chance * UNSHARED) || !world.pendingEvents.hasWorkSoon()) {
+            return false;
+        }
+        Action event = timed(new Preempt(owner.name(), place, occurrence));
+        if (event == null || !canStop.getAsBoolean()) {
+            return false;
+        }
+        left--;
+        world.history().insertBeforeStep(event);
+        return true;
+    }
+
+    private boolean isPlanned(Endpoint owner, String place) {
+        boolean due = false;
+        for (int i = planned.size() - 1; i >= 0; i--) {
+            Planned next = planned.get(i);
+            if (next.event.place().equals(place) && next.event.owner().equals(owner.name()) && --next.ahead == 0) {
+                planned.remove(i);
+                due = true;
+            }
+        }
+        return due;
+    }
+
+    /** In simulated time, adds a time between the last step and this step. Returns null if there is no such time. */
+    private Action timed(Preempt event) {
+        if (!world.simulated()) {
+            return event;
+        }
+        long from = beforeNanos - World.EPOCH_NANOS;
+        long end = world.nowNanos() - World.EPOCH_NANOS;
+        return from < end ? new At.Intervention(SimulatedTime.roundest(from, end), event) : null;
+    }
+}
