@@ -25,6 +25,7 @@
     <module>minimizer</module>
     <module>report</module>
     <module>debugger</module>
+    <module>jvm</module>
     <module>loading</module>
     <module>aspects</module>
     <module>runner</module>
@@ -150,6 +151,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-jvm</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -7,7 +7,8 @@ public final class ApplicationCode {
     private static final List<String> LIBRARIES =
             List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.");
     private static final List<String> HEDDLE = List.of(
-            "org.aspectj.", "dev.heddle.harness.", "dev.heddle.akka.", "dev.heddle.aspects.", "dev.heddle.api.");
+            "org.aspectj.", "dev.heddle.harness.", "dev.heddle.jvm.", "dev.heddle.loading.",
+            "dev.heddle.akka.", "dev.heddle.aspects.", "dev.heddle.api.");
 
     private ApplicationCode() {}
 

@@ -58,9 +58,15 @@ public final class ApplicationLog {
 
     /** @param cause an exception that was logged, or null */
     public void add(String level, String text, Throwable cause) {
+        if (recording) {
+            add(source.get(), level, cause == null ? text : text + ": " + StableText.of((Object) cause));
+        }
+    }
+
+    /** @param actor the source of the line, or null for the system */
+    public void add(Endpoint actor, String level, String text) {
         if (recording && lines.size() < MAX_LINES) {
-            Endpoint actor = source.get();
-            String stable = StableText.of(cause == null ? text : text + ": " + StableText.of((Object) cause));
+            String stable = StableText.of(text);
             lines.add(new LogLine(actor == null ? "system" : actor.name(), level, stable.length() <= MAX_TEXT
                     ? stable
                     : stable.substring(0, MAX_TEXT) + "… (length " + stable.length() + ")"));

@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  * application has started never runs the loop: it hands back to an idle thread when it waits or ends.
  */
 public final class ExecutionThreads {
+    /** The name of the threads that continue the loop. */
+    public static final String NAME = "heddle-execution";
+
     /** A thread that waits for its turn. */
     public interface Waiter {
         Thread thread();
@@ -25,9 +28,16 @@ public final class ExecutionThreads {
             LockSupport.park();
         }
 
-        /** Ends {@link #block}, or starts a new thread. */
-        default void unblock() {
-            if (thread().getState() == Thread.State.NEW) {
+        /**
+         * Ends {@link #block}, or starts a new thread.
+         *
+         * @param giveTurn allows the thread to go on. It may do so at once, so nothing that it changes may be read
+         *     afterwards.
+         */
+        default void unblock(Runnable giveTurn) {
+            boolean isNew = thread().getState() == Thread.State.NEW;
+            giveTurn.run();
+            if (isNew) {
                 thread().start();
             } else {
                 LockSupport.unpark(thread());
@@ -87,9 +97,7 @@ public final class ExecutionThreads {
 
     /** Lets the loop continue on another thread, because the calling thread of the application ends. */
     public void leave() {
-        Waiter successor = successor();
-        running = successor.thread();
-        successor.unblock();
+        handTo(successor());
     }
 
     /** Lets a suspended or new thread continue the current step. */
@@ -148,8 +156,9 @@ public final class ExecutionThreads {
             try {
                 beforeEnd.run();
             } finally {
+                List<Waiter> left = List.copyOf(idle);
                 over = true;
-                idle.forEach(Waiter::unblock);
+                left.forEach(waiter -> LockSupport.unpark(waiter.thread()));
             }
         }
     }
@@ -175,7 +184,7 @@ public final class ExecutionThreads {
     }
 
     private Waiter newThread() {
-        Thread thread = new Thread(null, () -> context.accept(this::runSteps), "heddle-execution", 0, false);
+        Thread thread = new Thread(null, () -> context.accept(this::runSteps), NAME, 0, false);
         thread.setDaemon(true);
         started.add(thread);
         return () -> thread;
@@ -186,11 +195,15 @@ public final class ExecutionThreads {
         return () -> thread;
     }
 
+    private void handTo(Waiter other) {
+        Thread thread = other.thread();
+        other.unblock(() -> running = thread);
+    }
+
     private void switchTo(Waiter other, Waiter own) {
         // Set this before the other thread runs, because that thread may read it.
         LockSupport.setCurrentBlocker(this);
-        running = other.thread();
-        other.unblock();
+        handTo(other);
         boolean interrupted = false;
         while (running != Thread.currentThread() && !over) {
             try {

@@ -1,0 +1,82 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.ApplicationLog;
+import dev.heddle.jvm.rewriting.Handlers;
+import dev.heddle.jvm.rewriting.JdkRewriter;
+import java.lang.instrument.Instrumentation;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.bytebuddy.agent.ByteBuddyAgent;
+
+/** Takes control of the running JVM, once. The JVM calls this class if Heddle's jar is its agent. */
+public final class Agent {
+    /** All methods that rewritten code calls. */
+    public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
+            ClockCalls.class, IdentityHashes.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class,
+            StaticCalls.class, ThreadCalls.class, WaitCalls.class));
+
+    private static Instrumentation jvm;
+    private static volatile boolean installed;
+
+    private Agent() {}
+
+    /** Called by the JVM for the option {@code -javaagent}. */
+    public static void premain(String options, Instrumentation instrumentation) {
+        agentmain(options, instrumentation);
+    }
+
+    /** Called by the JVM for {@code java -jar heddle.jar}. */
+    public static synchronized void agentmain(String options, Instrumentation instrumentation) {
+        jvm = instrumentation;
+    }
+
+    /**
+     * Rewrites the JDK's classes, unless that has been done. Attaches to the JVM if it was started without the agent.
+     *
+     * @throws IllegalStateException if that is not possible; the message tells the user what to do
+     */
+    public static synchronized void install() {
+        if (installed) {
+            return;
+        }
+        jvm = jvm == null ? attach() : jvm;
+        Set<Module> heddle = Set.of(Agent.class.getModule());
+        jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
+                Map.of("java.lang", heddle), Set.of(), Map.of());
+        loadWhatClassLoadingCalls();
+        JdkRewriter.install(jvm, HANDLERS);
+        ApplicationLog.locateBy(Carrier::log);
+        installed = true;
+    }
+
+    static boolean isInstalled() {
+        return installed;
+    }
+
+    private static Instrumentation attach() {
+        try {
+            return ByteBuddyAgent.install();
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException("cannot attach Heddle's agent to this JVM (" + e.getMessage()
+                    + "); use a JDK instead of a JRE, and remove -XX:+DisableAttachMechanism", e);
+        }
+    }
+
+    /** Class loaders hash objects and take locks. The handlers of both must not need a class loader in turn. */
+    private static void loadWhatClassLoadingCalls() {
+        IdentityHashes.beforeHashCode(new Object());
+        IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
+        Instructions.enterMonitor(new Object());
+        WaitCalls.unpark(null, null);
+        ClockCalls.nanoTime();
+        try {
+            for (Class<?> type : List.of(SimulatedThread.class, IntrinsicLocks.class, HashSequence.class)) {
+                MethodHandles.lookup().ensureInitialized(type);
+            }
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

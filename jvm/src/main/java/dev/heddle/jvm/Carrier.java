@@ -1,0 +1,117 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.ApplicationLog;
+import java.util.function.Supplier;
+
+/**
+ * A real thread that takes part in a simulation.
+ *
+ * <p>It either runs the code of a {@link SimulatedThread}, or it <i>observes</i>: it runs the engine, and the
+ * scenario's functions that the engine calls. An observer sees the clock and the static fields of the process that ran
+ * last, but nothing that it does changes the execution.
+ *
+ * <p>Carriers are found through a table, because thread-local variables belong to the application.
+ */
+final class Carrier {
+    private static final long ID = Memory.UNSAFE.objectFieldOffset(Thread.class, "tid");
+    private static final Entry[] TABLE = new Entry[1 << 12];
+
+    final Thread thread;
+    /** The simulation that the thread was first seen in. */
+    final SimulatedJvm home;
+    /** The simulation, or null while the thread behaves like any other. */
+    SimulatedJvm jvm;
+    /** The simulated thread whose code runs now, or null while the thread observes. */
+    SimulatedThread running;
+    /** The simulated thread that occupies this thread, even while it is suspended, or null. */
+    SimulatedThread mounted;
+    /** The number of nested class initializers that run once for all processes. */
+    int initializers;
+    /** The value of {@link #running} before the outermost of these initializers. */
+    SimulatedThread beforeInitializers;
+    /** The initializer that the thread is running for one process, or null. */
+    Initialization initialization;
+
+    private record Entry(Carrier carrier, Entry next) {}
+
+    private Carrier(Thread thread, SimulatedJvm home) {
+        this.thread = thread;
+        this.home = home;
+    }
+
+    /** Returns the carrier of a thread, or null. */
+    static Carrier of(Thread thread) {
+        for (Entry entry = TABLE[index(thread)]; entry != null; entry = entry.next) {
+            if (entry.carrier.thread == thread) {
+                return entry.carrier;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the carrier of the calling thread if it is in a simulation now, otherwise null. */
+    static Carrier current() {
+        Carrier carrier = of(Thread.currentThread());
+        return carrier == null || carrier.jvm == null ? null : carrier;
+    }
+
+    /** Returns the process whose clock and static fields this thread sees. */
+    SimulatedProcess process() {
+        return running != null ? running.process : jvm.observed;
+    }
+
+    /** Records that the running code has read something that differs between processes. */
+    void dependsOnProcess() {
+        if (initialization != null) {
+            initialization.dependsOnProcess = true;
+        }
+    }
+
+    /** Returns 64 uniform random bits. Only a node's own code draws from the node's generator. */
+    long draw() {
+        if (initialization != null && initializers == 0) {
+            return initialization.draw();
+        } else if (running == null) {
+            return process().statics.drawAside();
+        }
+        return running.process.node() == null ? running.process.drawAside() : jvm.port.random().nextLong();
+    }
+
+    /** Returns the log of the code that the calling thread runs, or null if it runs no code of a node. */
+    static ApplicationLog log() {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread == null ? null : thread.process.jvm.port.log();
+    }
+
+    static synchronized Carrier add(Thread thread, SimulatedJvm home) {
+        Carrier carrier = new Carrier(thread, home);
+        TABLE[index(thread)] = new Entry(carrier, TABLE[index(thread)]);
+        return carrier;
+    }
+
+    static synchronized void remove(Carrier carrier) {
+        Entry others = null;
+        for (Entry entry = TABLE[index(carrier.thread)]; entry != null; entry = entry.next) {
+            others = entry.carrier == carrier ? others : new Entry(entry.carrier, others);
+        }
+        TABLE[index(carrier.thread)] = others;
+    }
+
+    private static int index(Thread thread) {
+        return (int) Memory.UNSAFE.getLong(thread, ID) & TABLE.length - 1;
+    }
+
+    /** Runs code as if the thread were in no simulation. */
+    <T> T outside(Supplier<T> code) {
+        SimulatedJvm inside = jvm;
+        SimulatedThread before = running;
+        jvm = null;
+        running = null;
+        try {
+            return code.get();
+        } finally {
+            jvm = inside;
+            running = before;
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.jvm.rewriting.StaticFields;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+
+/**
+ * Loads the static fields of one class with the values of the process that uses it; see {@link StaticFields}.
+ *
+ * <p>Each process runs the class's initializer for itself. If the fields turn out to be constants, later processes
+ * skip that, so that immutable objects keep their identity. One class loader serves one simulation at a time.
+ */
+final class ClassStatics {
+    private static final ClassValue<ClassStatics> ALL = new ClassValue<>() {
+        @Override
+        protected ClassStatics computeValue(Class<?> type) {
+            return SimulatedJvm.outside(() -> new ClassStatics(type));
+        }
+    };
+    /** The state for a class that is first used outside of a simulation. */
+    private static final StaticState OUTSIDE = new StaticState();
+
+    private final Class<?> type;
+    /** Null unless a superclass has static fields that belong to a process. */
+    private final ClassStatics parent;
+    /** Null if the class has no such fields itself. */
+    private final MethodHandle save;
+    private final MethodHandle load;
+    private final MethodHandle initializer;
+    private final Object[] defaults;
+    private volatile boolean constant;
+    /** True if a field, or an object that it leads to, can change. */
+    private boolean mutable;
+    /** True if the values have depended on a process. */
+    private boolean varies;
+    private Initialization loaded;
+
+    private ClassStatics(Class<?> type) {
+        this.type = type;
+        Class<?> superclass = type.getSuperclass();
+        ClassStatics above = superclass == null || superclass.getModule().isNamed() ? null : of(superclass);
+        parent = above == null || above.save != null ? above : above.parent;
+        save = type.isArray() || type.getModule().isNamed()
+                ? null
+                : method(StaticFields.SAVE, MethodType.methodType(Object[].class));
+        load = save == null ? null : method(StaticFields.LOAD, MethodType.methodType(void.class, Object[].class));
+        initializer = save == null ? null : method(StaticFields.INITIALIZE, MethodType.methodType(void.class));
+        defaults = save == null ? null : save();
+        constant = save == null;
+    }
+
+    static ClassStatics of(Class<?> type) {
+        return ALL.get(type);
+    }
+
+    /** Returns a generated method, or null. The methods are private, so those of a superclass are not found. */
+    private MethodHandle method(String name, MethodType signature) {
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
+            MethodHandle method = lookup.findStatic(type, name, signature);
+            return lookup.revealDirect(method).getDeclaringClass() == type ? method : null;
+        } catch (NoSuchMethodException | IllegalAccessException absent) {
+            return null;
+        }
+    }
+
+    /** Makes the fields show the values of the calling thread's process. */
+    void use() {
+        if (parent != null) {
+            parent.use();
+        }
+        if (!constant) {
+            Carrier carrier = Carrier.current();
+            if (carrier != null) {
+                use(carrier.process().statics, carrier);
+            } else {
+                useOutside();
+            }
+        }
+    }
+
+    private synchronized void useOutside() {
+        if (loaded == null) {
+            use(OUTSIDE, null);
+        }
+    }
+
+    /** @param carrier null outside of a simulation */
+    private void use(StaticState state, Carrier carrier) {
+        Initialization own = loaded != null && loaded.state == state ? loaded : state.classes.get(this);
+        if (own == null) {
+            own = new Initialization(state, type, defaults);
+            initialize(own, carrier);
+        } else if (own.initial == null && own.runner != Thread.currentThread()) {
+            awaitInitializer(own, carrier == null ? null : carrier.running);
+        }
+        activate(own);
+        if (!constant && carrier != null && carrier.initialization != own) {
+            carrier.dependsOnProcess();
+            if (mutable && state.shared && carrier.running != null && carrier.initialization == null) {
+                carrier.jvm.becomesConcurrent();
+            }
+        }
+    }
+
+    private void awaitInitializer(Initialization own, SimulatedThread thread) {
+        while (own.runner != null && thread != null) {
+            own.waiting.add(thread);
+            thread.await(SimulatedThread.State.PARKED, SimulatedThread.FOREVER);
+        }
+        if (own.failure != null) {
+            NoClassDefFoundError error = new NoClassDefFoundError("Could not initialize class " + type.getName());
+            error.initCause(new ExceptionInInitializerError(own.failure));
+            throw error;
+        }
+    }
+
+    private void initialize(Initialization own, Carrier carrier) {
+        if (carrier != null) {
+            own.state.classes.put(this, own);
+        }
+        activate(own);
+        own.runner = Thread.currentThread();
+        Initialization outer = carrier == null ? null : carrier.initialization;
+        try {
+            if (carrier != null) {
+                carrier.initialization = own;
+            }
+            initializer.invokeExact();
+        } catch (PowerLoss crash) {
+            own.state.classes.remove(this);
+            loaded = null;
+            throw crash;
+        } catch (Throwable thrown) {
+            own.failure = thrown;
+            throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
+        } finally {
+            own.runner = null;
+            if (carrier != null) {
+                carrier.initialization = outer;
+            }
+            own.waiting.stream().filter(thread -> thread.state == SimulatedThread.State.PARKED)
+                    .forEach(SimulatedThread::wake);
+        }
+        initialized(own, carrier != null);
+    }
+
+    /** @param watched false if nothing is known about what the initializer has done */
+    private void initialized(Initialization own, boolean watched) {
+        activate(own);
+        own.initial = save();
+        mutable = mutable || !SimulatedJvm.outside(() -> areFinal() && Constants.freeze(own.initial, own));
+        constant = watched && !mutable && !own.dependsOnProcess && !varies;
+        varies |= own.dependsOnProcess;
+        Initialization defined = own.state.defined == null ? null : own.state.defined.classes.get(this);
+        if (!constant && defined != null && defined.initial != null) {
+            load(assigned(defined, own.initial.clone()));
+        }
+    }
+
+    /** Adds the values that the scenario's method has assigned, such as a switch for a bug. */
+    private static Object[] assigned(Initialization defined, Object[] values) {
+        for (int i = 0; i < values.length; i++) {
+            Object before = defined.initial[i];
+            Object after = defined.values[i];
+            boolean boxed = after instanceof Number || after instanceof Boolean || after instanceof Character;
+            values[i] = before == after || boxed && after.equals(before) ? values[i] : after;
+        }
+        return values;
+    }
+
+    private void activate(Initialization own) {
+        if (loaded != own && !constant) {
+            if (loaded != null) {
+                loaded.values = save();
+            }
+            load(own.values);
+            loaded = own;
+        }
+    }
+
+    private boolean areFinal() {
+        try {
+            return (boolean) method(StaticFields.ARE_FINAL, MethodType.methodType(boolean.class)).invokeExact();
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    private Object[] save() {
+        try {
+            return (Object[]) save.invokeExact();
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    private void load(Object[] values) {
+        try {
+            load.invokeExact(values);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    private Error unchecked(Throwable thrown) {
+        return thrown instanceof Error error ? error : new AssertionError("in the fields of " + type, thrown);
+    }
+}

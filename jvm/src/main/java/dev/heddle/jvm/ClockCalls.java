@@ -1,0 +1,50 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.Node;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.time.Instant;
+import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
+
+/** The clocks. They show virtual time in a simulation. */
+public final class ClockCalls {
+    private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
+
+    private ClockCalls() {}
+
+    @Intercept.Call("java.lang.System.nanoTime")
+    public static long nanoTime() {
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return System.nanoTime();
+        }
+        long wall = wallNanos(carrier);
+        Node node = carrier.running == null ? null : carrier.running.process.node();
+        return node == null ? wall : node.monotonicNanos(carrier.jvm.port.nowNanos());
+    }
+
+    @Intercept.Call("java.lang.System.currentTimeMillis")
+    public static long currentTimeMillis() {
+        Carrier carrier = Carrier.current();
+        return carrier == null ? System.currentTimeMillis() : TimeUnit.NANOSECONDS.toMillis(wallNanos(carrier));
+    }
+
+    /** All classes of {@code java.time} read the system clock here. */
+    @Intercept.Body("java.time.Clock.currentInstant")
+    public static Instant currentInstant() {
+        return Instant.ofEpochSecond(0, wallNanos(Carrier.current()));
+    }
+
+    @Intercept.Body("java.util.TimeZone.getDefaultRef")
+    public static TimeZone defaultZone() {
+        return UTC;
+    }
+
+    private static long wallNanos(Carrier carrier) {
+        carrier.dependsOnProcess();
+        if (carrier.running != null) {
+            carrier.running.spinning.poll(Spinning.CLOCK);
+        }
+        return carrier.process().wallNanos();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.heddle.jvm;
+
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+
+/**
+ * The {@link ForkJoinPool#commonPool} of one process. Plain tasks, such as those of a {@link CompletableFuture}, go to
+ * a {@link Pool}. Only tasks that fork and join need the real threads of the superclass.
+ */
+final class CommonPool extends ForkJoinPool {
+    static final int PARALLELISM = SimulatedJvm.PROCESSORS - 1;
+    private static final String NAME = "ForkJoinPool.commonPool-worker";
+
+    private final SimulatedProcess process;
+    private final Pool plain;
+
+    CommonPool(SimulatedProcess process) {
+        super(PARALLELISM, pool -> newThread(pool, process), null, false);
+        this.process = process;
+        plain = new Pool(process, new Pool.Kind(NAME, PARALLELISM, true));
+    }
+
+    private static ForkJoinWorkerThread newThread(ForkJoinPool pool, SimulatedProcess process) {
+        ForkJoinWorkerThread thread = new ForkJoinWorkerThread(pool) {};
+        thread.setName(NAME + "-" + (PARALLELISM + 1 + process.statics.next(NAME)));
+        return thread;
+    }
+
+    /** An application may keep the pool in a static field that all nodes share, so the caller's process decides. */
+    @Override
+    public void execute(Runnable task) {
+        SimulatedProcess caller = SimulatedProcess.current();
+        if (caller != null && caller != process) {
+            caller.commonPool().execute(task);
+        } else if (process.node() == null) {
+            process.jvm.defer(task);
+        } else {
+            plain.execute(task);
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        // The common pool cannot be shut down.
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        return List.of();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.schedule.StableText;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Recognizes objects that never change, so that all processes can share them. */
+final class Constants {
+    /** Larger structures, and those with cycles, count as mutable. */
+    private static final int MAX_OBJECTS = 10_000;
+    private static final int MAX_DEPTH = 50;
+    /** Immutable classes whose fields do not show it, by the beginnings of their names. */
+    private static final List<String> IMMUTABLE = List.of(
+            "java.lang.invoke.", "java.lang.reflect.", "java.lang.Class", "java.lang.Module", "java.math.",
+            "java.net.URI", "java.nio.charset.", "java.text.DecimalFormatSymbols", "java.time.",
+            "java.util.Collections$Empty", "java.util.Locale", "java.util.regex.Pattern", "jdk.internal.misc.Unsafe",
+            "sun.misc.Unsafe", "sun.nio.cs.", "com.typesafe.config.", "scala.concurrent.duration.",
+            "scala.util.matching.", "dev.heddle.api.NodeSpec", "dev.heddle.harness.", "dev.heddle.invariants.");
+    /** Collections that assign their fields and arrays only while they are built. */
+    private static final List<String> COLLECTIONS =
+            List.of("java.util.ImmutableCollections$", "scala.collection.immutable.");
+
+    /** The objects that were visited. A set would give them identity hashes. */
+    private final List<Object> visited = new ArrayList<>();
+    private int depth;
+
+    private Constants() {}
+
+    /**
+     * Returns true if all values are deeply immutable. Gives them their identity hashes, which must not depend on the
+     * execution that first asks for them.
+     */
+    static boolean freeze(Object[] values, Initialization initialization) {
+        Constants walk = new Constants();
+        boolean immutable = walk.areImmutable(values, false);
+        if (immutable) {
+            walk.visited.forEach(value ->
+                    IdentityHashes.assign(value, initialization.nextHash(StableText.of(value.getClass().getName()))));
+        }
+        return immutable;
+    }
+
+    private boolean areImmutable(Object[] values, boolean inCollection) {
+        return Stream.of(values).allMatch(value -> isImmutable(value, inCollection));
+    }
+
+    private boolean isImmutable(Object value, boolean inCollection) {
+        if (value == null || value instanceof String || value instanceof Enum || isLogger(value)) {
+            return true;
+        }
+        Class<?> type = value.getClass();
+        if (startsWithAny(type, IMMUTABLE)) {
+            return true;
+        }
+        visited.add(value);
+        try {
+            if (++depth > MAX_DEPTH || visited.size() > MAX_OBJECTS) {
+                return false;
+            } else if (type.isArray()) {
+                return Array.getLength(value) == 0
+                        || inCollection && (!(value instanceof Object[] elements) || areImmutable(elements, true));
+            }
+            return hasImmutableFields(value, startsWithAny(type, COLLECTIONS));
+        } catch (NoClassDefFoundError unreadable) {
+            return false;
+        } finally {
+            depth--;
+        }
+    }
+
+    private boolean hasImmutableFields(Object value, boolean isCollection) {
+        for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers())
+                        && !((isCollection || Modifier.isFinal(field.getModifiers()))
+                                && (field.getType().isPrimitive() || isImmutable(read(value, field), isCollection)))) {
+                    return false;
+                }
+            }
+        }
+        return !(value instanceof ClassLoader);
+    }
+
+    private static Object read(Object value, Field field) {
+        return Memory.UNSAFE.getReference(
+                value, Memory.UNSAFE.objectFieldOffset(field.getDeclaringClass(), field.getName()));
+    }
+
+    private static boolean isLogger(Object value) {
+        return Stream.of(value.getClass().getInterfaces()).anyMatch(type -> type.getName().equals("org.slf4j.Logger"));
+    }
+
+    private static boolean startsWithAny(Class<?> type, List<String> prefixes) {
+        return prefixes.stream().anyMatch(type.getName()::startsWith);
+    }
+}

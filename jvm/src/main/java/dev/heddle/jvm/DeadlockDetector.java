@@ -1,0 +1,159 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Finds threads that wait for each other, and pools whose threads all wait for work that needs one of them. */
+final class DeadlockDetector {
+    private static final long OWNER =
+            Memory.UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+    /** The virtual time for which a pool has to be stuck. Something other than its own work may free it before. */
+    private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final SimulatedJvm jvm;
+
+    DeadlockDetector(SimulatedJvm jvm) {
+        this.jvm = jvm;
+    }
+
+    /** Returns the real thread that holds a lock of {@code java.util.concurrent}, or null. */
+    static Thread ownerOf(Object blocker) {
+        return blocker instanceof AbstractOwnableSynchronizer
+                ? (Thread) Memory.UNSAFE.getReference(blocker, OWNER)
+                : null;
+    }
+
+    /** Called when a thread has begun to wait. */
+    void check(SimulatedThread thread) {
+        if (!thread.waitsForever()) {
+            return;
+        }
+        List<SimulatedThread> cycle = new ArrayList<>(List.of(thread));
+        SimulatedThread next = awaitedBy(thread);
+        while (next != null && next.waitsForever() && !cycle.contains(next)) {
+            cycle.add(next);
+            next = awaitedBy(next);
+        }
+        if (next == thread) {
+            report(cycle, "cycle", cycle.stream()
+                    .map(one -> one.owner() + " waits for " + awaitedBy(one).owner() + place(one))
+                    .collect(Collectors.joining(", and ")));
+        } else if (thread.pool != null) {
+            suspect(thread.pool);
+        } else if (thread.executor != null) {
+            ThreadPoolExecutor executor = thread.executor;
+            watch(thread.process, "the pool of " + thread.owner(), () -> stuck(executor));
+        }
+    }
+
+    /** Returns the thread that holds the lock that a thread waits for, or that it joins, or null. */
+    private SimulatedThread awaitedBy(SimulatedThread thread) {
+        return switch (thread.state) {
+            case BLOCKED -> jvm.locks.holder(thread.lock);
+            case WAITING -> thread.lock instanceof Thread joined ? SimulatedThread.on(joined) : null;
+            default -> SimulatedThread.on(ownerOf(thread.blocker));
+        };
+    }
+
+    /** Called when a pool may have become stuck. */
+    void suspect(Pool pool) {
+        if (!jvm.suspended.isEmpty() && !pool.waiting().isEmpty()) {
+            watch(pool.process(), pool.kind().name(), () -> stuck(pool));
+        }
+    }
+
+    /** Returns the threads of a pool if all wait forever, and one of them has caused work that waits for a thread. */
+    private List<SimulatedThread> stuck(Pool pool) {
+        List<SimulatedThread> threads = waitingForever(thread -> thread.pool == pool && !thread.replaced);
+        boolean stuck = threads.size() >= pool.kind().size() && pool.waiting().stream().anyMatch(job ->
+                threads.stream().anyMatch(thread -> thread.handled != null && job.next().isCausedBy(thread.handled)));
+        return stuck ? threads : List.of();
+    }
+
+    private List<SimulatedThread> stuck(ThreadPoolExecutor executor) {
+        List<SimulatedThread> threads = waitingForever(thread -> thread.executor == executor);
+        boolean stuck = threads.stream().anyMatch(thread -> thread.feedsExecutor)
+                && threads.size() == threads.get(0).process.started.stream()
+                        .filter(thread -> thread.executor == executor && thread.state != SimulatedThread.State.ENDED)
+                        .count()
+                && jvm.observe(() -> !executor.getQueue().isEmpty());
+        return stuck ? threads : List.of();
+    }
+
+    private List<SimulatedThread> waitingForever(Predicate<SimulatedThread> inPool) {
+        return jvm.suspended.stream().filter(inPool).filter(SimulatedThread::waitsForever).toList();
+    }
+
+    /** Reports a pool if it is stuck now, and nothing has changed after a while. */
+    private void watch(SimulatedProcess process, String name, Supplier<List<SimulatedThread>> stuck) {
+        List<SimulatedThread> threads = stuck.get();
+        if (!threads.isEmpty() && threads.stream().anyMatch(thread -> thread.watchedAt != thread.suspensions)) {
+            threads.forEach(thread -> thread.watchedAt = thread.suspensions);
+            int before = suspensions(threads);
+            Runnable judge = () -> {
+                if (threads.equals(stuck.get()) && suspensions(threads) == before) {
+                    report(threads, "pool", "all threads of " + name + " wait for work that needs one of them: "
+                            + threads.stream().map(thread -> thread.owner() + place(thread)).distinct()
+                                    .collect(Collectors.joining(", ")));
+                }
+            };
+            jvm.port.arm(new Check(process.node().endpoint(), judge));
+        }
+    }
+
+    private static int suspensions(List<SimulatedThread> threads) {
+        return threads.stream().mapToInt(thread -> thread.suspensions).sum();
+    }
+
+    private static String place(SimulatedThread thread) {
+        return Frames.ofApplication(thread.carrier.thread).stream().findFirst().map(at -> " at " + at).orElse("");
+    }
+
+    private void report(List<SimulatedThread> threads, String kind, String description) {
+        for (SimulatedThread thread : threads) {
+            for (String frame : Frames.ofApplication(thread.carrier.thread)) {
+                jvm.port.log().add(thread.owner(), "STACK", frame);
+            }
+        }
+        List<String> nodes = threads.stream().map(thread -> thread.process.node().name()).toList();
+        jvm.port.deadlocked(new Deadlock(nodes, kind, description));
+    }
+
+    /** The timer after which a pool that is still stuck counts as deadlocked. */
+    private final class Check extends Timer {
+        private final Runnable judge;
+
+        Check(Endpoint node, Runnable judge) {
+            super(node, jvm.port.nowNanos() + STUCK_NANOS);
+            this.judge = judge;
+        }
+
+        /** A fault may keep an answer away for any time. So may asynchronous timing, while anything is pending. */
+        @Override
+        protected void perform() {
+            World world = jvm.world;
+            boolean idle = world.ready().isEmpty() && world.channelCount() == 0
+                    && world.armed().stream().allMatch(Check.class::isInstance);
+            if (idle || world.simulated() && world.faultFree()) {
+                judge.run();
+            } else {
+                jvm.port.arm(new Check(owner(), judge));
+            }
+        }
+
+        @Override
+        protected String describe() {
+            return "deadlock-check";
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.schedule.ApplicationCode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Questions about the stack of a thread. */
+final class Frames {
+    private static final StackWalker WALKER = StackWalker.getInstance();
+    /** Classes of the JDK that call the application while they hold a lock that the simulation does not know. */
+    private static final List<String> LOCKING = List.of("java.io.", "java.lang.ClassLoader", "java.lang.StringBuffer",
+            "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector", "java.util.logging.");
+
+    private Frames() {}
+
+    /** Returns the innermost place in the application, as {@code " (at Shop.buy(Shop.java:12))"}, or an empty text. */
+    static String caller() {
+        List<String> frames = ofApplication(Thread.currentThread());
+        return frames.isEmpty() ? "" : " (at " + frames.get(0) + ")";
+    }
+
+    /** Returns the frames of the application, the innermost first. They are the same on every JDK. */
+    static List<String> ofApplication(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
+                        && !frame.getClassName().equals(SimulatedJvm.class.getName()))
+                .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null)
+                .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
+                        + frame.getMethodName() + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                .toList();
+    }
+
+    /** Returns true if the calling thread has told its fork-join pool that it is going to wait. */
+    static boolean isManaged() {
+        return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
+                .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName()))
+                .map(StackWalker.StackFrame::getMethodName)
+                .anyMatch(method -> method.equals("managedBlock") || method.equals("blockOn"))));
+    }
+
+    /** Returns false if another thread could get stuck on a lock that the calling thread holds. */
+    static boolean canBePreempted(SimulatedThread thread) {
+        return SimulatedJvm.outside(() -> thread.locked.stream()
+                .noneMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass().getName()))
+                && WALKER.walk(frames -> frames.noneMatch(frame -> isLocking(frame.getClassName())
+                        || frame.getMethodName().equals("<clinit>"))));
+    }
+
+    private static boolean isLocking(String className) {
+        return LOCKING.stream().anyMatch(className::startsWith);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.random.Mix64;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A source of identity hashes. Each class has a counter of its own, so that the hashes of the application's objects do
+ * not depend on what the JDK hashes when it first needs something.
+ */
+final class HashSequence {
+    private final Map<String, int[]> counts = new HashMap<>();
+
+    /** The first object of a class may be a singleton that outlives the execution, so it does not follow the seed. */
+    long next(String className, long seed) {
+        int[] count = counts.get(className);
+        if (count == null) {
+            count = new int[1];
+            counts.put(className, count);
+        }
+        return Mix64.mix((count[0] == 0 ? 0 : seed) + className.hashCode(), count[0]++);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.random.Mix64;
+import dev.heddle.jvm.rewriting.Intercept;
+
+/**
+ * Makes identity hashes, and so the order of a {@link HashSet}, follow from the seed.
+ *
+ * <p>HotSpot draws an object's hash when it is first asked for, and keeps it in the object's header. This class writes
+ * a hash there just before. All code then sees the same value for the object, whether or not it is intercepted.
+ */
+public final class IdentityHashes {
+    private static final long HEADER = 0;
+    private static final long HASH_BITS = Integer.MAX_VALUE;
+    private static final long LOCK_BITS = 3;
+    private static final long UNLOCKED = 1;
+    /** The position of the hash in the header, or -1 if this JVM keeps it elsewhere. */
+    private static final int SHIFT = findShift();
+    private static final ClassValue<Kind> KINDS = new ClassValue<>() {
+        @Override
+        protected Kind computeValue(Class<?> type) {
+            return Kind.of(type);
+        }
+    };
+
+    /**
+     * The facts about a class.
+     *
+     * @param name the name without the numbers of a lambda
+     * @param byIdentity true if the class does not override {@code hashCode}
+     */
+    private record Kind(String name, boolean byIdentity) {
+        static Kind of(Class<?> type) {
+            int lambda = type.getName().indexOf("$$Lambda");
+            String name = lambda < 0 ? type.getName() : type.getName().substring(0, lambda + 2);
+            try {
+                return new Kind(name, type.getMethod("hashCode").getDeclaringClass() == Object.class);
+            } catch (NoSuchMethodException | NoClassDefFoundError unknown) {
+                return new Kind(name, true);
+            }
+        }
+    }
+
+    private IdentityHashes() {}
+
+    private static int findShift() {
+        Object probe = new Object();
+        long before = Memory.UNSAFE.getLong(probe, HEADER);
+        int hash = System.identityHashCode(probe);
+        long added = Memory.UNSAFE.getLong(probe, HEADER) & ~before;
+        int shift = Long.numberOfTrailingZeros(added) - Integer.numberOfTrailingZeros(hash);
+        return shift > 0 && (long) hash << shift == added && (before & LOCK_BITS) == UNLOCKED ? shift : -1;
+    }
+
+    @Intercept.BeforeCall("java.lang.Object.hashCode")
+    public static void beforeHashCode(Object object) {
+        if (!(object instanceof String || object instanceof Number || object instanceof Record) && lacksHash(object)) {
+            assignNext(object, false);
+        }
+    }
+
+    @Intercept.BeforeCall("java.lang.System.identityHashCode")
+    public static void beforeIdentityHashCode(Object object) {
+        if (lacksHash(object)) {
+            assignNext(object, true);
+        }
+    }
+
+    /** The header of a locked object cannot be written, so an object that may be hashed later gets its hash now. */
+    static void beforeLocking(Object object) {
+        if (lacksHash(object) && !object.getClass().getModule().isNamed()) {
+            assignNext(object, false);
+        }
+    }
+
+    /** A text that is created only when an execution is recorded must not use up a hash. */
+    @Intercept.Body(value = "java.lang.Object.toString", when = "isObserving")
+    public static String textWithoutHash(Object object) {
+        return object.getClass().getName() + "@0000000";
+    }
+
+    public static boolean isObserving() {
+        Carrier carrier = Carrier.current();
+        return carrier != null && carrier.running == null;
+    }
+
+    /** Gives a class that has just been defined a hash that follows from its name. */
+    public static void assignByName(Class<?> type) {
+        assign(type, Mix64.mix(type.getName().hashCode()));
+    }
+
+    private static boolean lacksHash(Object object) {
+        return object != null && lacksHash(Memory.UNSAFE.getLong(object, HEADER));
+    }
+
+    private static boolean lacksHash(long header) {
+        return SHIFT > 0 && (header & (LOCK_BITS | HASH_BITS << SHIFT)) == UNLOCKED;
+    }
+
+    /** @param always true if the identity hash is needed even if the class overrides {@code hashCode} */
+    private static void assignNext(Object object, boolean always) {
+        if (object instanceof Enum<?> constant) {
+            assign(object, Mix64.mix(constant.name().hashCode()));
+            return;
+        }
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return;
+        }
+        // Looking up the class hashes objects in turn.
+        SimulatedJvm jvm = carrier.jvm;
+        SimulatedThread running = carrier.running;
+        carrier.jvm = null;
+        carrier.running = null;
+        try {
+            Kind kind = KINDS.get(object.getClass());
+            if (object instanceof Class<?> type) {
+                assignByName(type);
+            } else if (always || kind.byIdentity()) {
+                assign(object, next(carrier, running == null ? jvm.observed : running.process, running, kind.name()));
+            }
+        } finally {
+            carrier.jvm = jvm;
+            carrier.running = running;
+        }
+    }
+
+    private static long next(Carrier carrier, SimulatedProcess process, SimulatedThread running, String name) {
+        if (carrier.initialization != null && carrier.initializers == 0) {
+            return carrier.initialization.nextHash(name);
+        }
+        StaticState state = process.statics;
+        return running == null || process.node() == null
+                ? state.otherHashes.next(name, 0)
+                : state.hashes.next(name, state.seed());
+    }
+
+    /** Gives an object a hash, unless it has one. */
+    static void assign(Object object, long bits) {
+        long hash = Math.max(1, bits & HASH_BITS);
+        for (long header = Memory.UNSAFE.getLong(object, HEADER); lacksHash(header);
+                header = Memory.UNSAFE.getLong(object, HEADER)) {
+            Memory.UNSAFE.compareAndSetLong(object, HEADER, header, header | hash << SHIFT);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.disk.PowerLoss;
+
+/** The methods that rewritten code calls at instructions other than calls. */
+public final class Instructions {
+    private Instructions() {}
+
+    /** Returns true if the calling thread runs or observes a simulation. */
+    public static boolean isSimulated() {
+        return Carrier.current() != null;
+    }
+
+    /** Called before a {@code synchronized} block. */
+    public static void enterMonitor(Object lock) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && lock != null) {
+            thread.process.jvm.locks.enter(thread, lock);
+            IdentityHashes.beforeLocking(lock);
+        }
+    }
+
+    /** Called before a class is used whose static fields may belong to a process. */
+    public static void useStatics(Class<?> type) {
+        ClassStatics.of(type).use();
+    }
+
+    /** Called before the initializer of a class that all processes share. It runs once, so it must have no effect. */
+    public static void beginInitializer() {
+        Carrier carrier = Carrier.current();
+        if (carrier != null && carrier.initializers++ == 0) {
+            carrier.beforeInitializers = carrier.running;
+            carrier.running = null;
+        }
+    }
+
+    /** Called after the initializer of a class that all processes share. */
+    public static void endInitializer() {
+        Carrier carrier = Carrier.current();
+        if (carrier != null && --carrier.initializers == 0) {
+            carrier.running = carrier.beforeInitializers;
+        }
+    }
+
+    /** Called before a {@code catch} or {@code finally} block, which must not run if its node has crashed. */
+    public static void caught(Throwable thrown) {
+        if (thrown instanceof PowerLoss crash) {
+            throw crash;
+        }
+    }
+
+    /** Called before an operation by which a loop may be waiting for another thread. */
+    public static void poll() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.spinning.poll(1);
+        }
+    }
+
+    /**
+     * Called before a send, a lock or an operation of a concurrent class.
+     *
+     * @param place the source file and the line
+     */
+    public static void operation(boolean shared, String place) {
+        if (SharedAccesses.watching != 0) {
+            watchedOperation(shared, place);
+        }
+    }
+
+    private static void watchedOperation(boolean shared, String place) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.process.jvm.accesses.operation(thread, shared, place);
+        }
+    }
+
+    /** Called before an access to a field or a collection; see {@link SharedAccesses#access}. */
+    public static void access(Object object, String name, String place) {
+        if (SharedAccesses.watching != 0) {
+            watchedAccess(object, name, place);
+        }
+    }
+
+    private static void watchedAccess(Object object, String name, String place) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.process.jvm.accesses.access(thread, object, name, place);
+        }
+    }
+}

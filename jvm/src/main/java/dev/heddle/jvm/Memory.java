@@ -1,0 +1,25 @@
+package dev.heddle.jvm;
+
+import dev.heddle.jvm.rewriting.Forwarding;
+import java.lang.invoke.MethodHandles;
+
+/** The methods of the JDK's internal {@code Unsafe} that Heddle needs. Available once the agent is installed. */
+interface Memory {
+    Memory UNSAFE = Forwarding.toUnsafe(Memory.class, MethodHandles.lookup());
+
+    long objectFieldOffset(Class<?> type, String field);
+
+    Object getReference(Object object, long offset);
+
+    void putReference(Object object, long offset, Object value);
+
+    long getLong(Object object, long offset);
+
+    boolean compareAndSetLong(Object object, long offset, long expected, long value);
+
+    void putBoolean(Object object, long offset, boolean value);
+
+    void park(boolean absolute, long time);
+
+    void unpark(Object thread);
+}

@@ -1,0 +1,96 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
+public final class OutsideCalls {
+    private static final String LOCALHOST = "localhost";
+
+    private OutsideCalls() {}
+
+    /** Returns the error that ends the calling code: a node's code is rejected, and a scenario's function is wrong. */
+    static Error refusal(String what, String remedy) {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread != null
+                ? thread.refuse(what, remedy)
+                : HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
+    }
+
+    /** All sockets and channels for TCP and UDP are created here. */
+    @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
+        "sun.nio.ch.UnixDomainSockets.socket", "java.nio.channels.Selector.open"})
+    public static void beforeSocket() {
+        if (Instructions.isSimulated()) {
+            throw refusal("opened a socket, which Heddle does not simulate",
+                    "put the connection behind an interface, and give the application an implementation that answers"
+                            + " from memory");
+        }
+    }
+
+    @Intercept.Body("java.net.InetAddress.getLocalHost")
+    public static InetAddress localHost() {
+        return InetAddress.getLoopbackAddress();
+    }
+
+    /** No name server is asked. */
+    @Intercept.Body("java.net.InetAddress.getAllByName0")
+    public static InetAddress[] addresses(String host) throws UnknownHostException {
+        if (!host.equalsIgnoreCase(LOCALHOST)) {
+            throw new UnknownHostException(host + ": there is no name server in a simulation");
+        }
+        return new InetAddress[] {localHost()};
+    }
+
+    @Intercept.Body("java.net.InetAddress.getHostFromNameService")
+    public static String hostName(InetAddress address) {
+        return address.isLoopbackAddress() ? LOCALHOST : address.getHostAddress();
+    }
+
+    /** Tools such as Mockito start a process when they are first used, which is not a node's doing. */
+    @Intercept.BeforeBody("java.lang.ProcessBuilder.start")
+    public static void beforeProcess() {
+        if (ThreadCalls.runsNode()) {
+            throw refusal("started a process", "put the command behind an interface, and answer from memory");
+        }
+    }
+
+    @Intercept.BeforeBody({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
+    public static void beforeNativeCode(Runtime runtime, Class<?> caller) {
+        if (ThreadCalls.runsNode() && !caller.getModule().isNamed()) {
+            throw refusal("loaded native code, whose threads and clocks cannot be controlled",
+                    "configure the library to use its implementation in Java, or put it behind an interface");
+        }
+    }
+
+    @Intercept.BeforeBody({"java.lang.Runtime.exit", "java.lang.Runtime.halt"})
+    public static void beforeExit(Runtime runtime, int status) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && thread.process.onExit != null) {
+            thread.process.onExit.accept(status);
+            throw new PowerLoss();
+        } else if (Instructions.isSimulated()) {
+            throw refusal("called System.exit", thread == null
+                    ? "remove the call: Heddle runs in the same process"
+                    : "stop the node's actor with getContext().stop(getSelf())");
+        }
+    }
+
+    /** A crash runs no shutdown hooks, and Heddle's own process must not run them either. */
+    @Intercept.Body("java.lang.Runtime.addShutdownHook")
+    public static void addShutdownHook() {
+        // There is nothing to record.
+    }
+
+    @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy?",
+        "java.lang.Thread.stop?", "java.lang.Thread.suspend?", "java.lang.ThreadGroup.interrupt"})
+    public static void beforeChangeOfJvm() {
+        if (Instructions.isSimulated()) {
+            throw refusal("changed the security settings of the JVM, or stopped threads by force",
+                    "remove the call: Heddle runs in the same process");
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.Task;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+
+/**
+ * A pool with a fixed number of threads. Jobs get a thread in the order of their arrival, and the engine chooses among
+ * those that have one.
+ *
+ * <p>It imitates the JDK's pools, because a job that runs on the engine's thread is a hundred times as fast as a switch
+ * to another thread.
+ */
+public final class Pool implements Executor {
+    private final SimulatedProcess process;
+    private final Kind kind;
+    private final Workers workers;
+    private final Deque<Job> waiting = new ArrayDeque<>();
+    /** The number of threads that run a job, are suspended in one, or have been promised to one. */
+    private int taken;
+
+    /**
+     * The configuration of a pool.
+     *
+     * @param name the prefix of the names of its threads
+     * @param compensates true if it adds a thread for each thread that waits by {@link ForkJoinPool#managedBlock} or
+     *     Scala's {@code blocking}, as a fork-join pool does
+     */
+    public record Kind(String name, int size, boolean compensates) {}
+
+    /** The step of a task that was submitted to a pool. */
+    static final class Submitted extends NamedTask {
+        Submitted(Endpoint owner, boolean internal) {
+            super(owner, "Future", internal);
+        }
+    }
+
+    public Pool(SimulatedProcess process, Kind kind) {
+        this.process = process;
+        this.kind = kind;
+        workers = new Workers(process, kind.name(), this);
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    SimulatedProcess process() {
+        return process;
+    }
+
+    /** Returns the jobs that wait for a thread. */
+    Collection<Job> waiting() {
+        return waiting;
+    }
+
+    /** Returns true if a new job would get a thread at once. */
+    public boolean hasFreeThread() {
+        return taken < kind.size();
+    }
+
+    public void add(Job job) {
+        job.pool = this;
+        if (hasFreeThread()) {
+            offer(job);
+        } else {
+            waiting.add(job);
+            process.jvm.deadlocks.suspect(this);
+        }
+    }
+
+    /** Runs code at once, on a {@linkplain #hasFreeThread free thread}. */
+    public void runNow(Endpoint owner, Runnable code) {
+        taken++;
+        try {
+            workers.run(owner, code);
+        } finally {
+            release();
+        }
+    }
+
+    /** Adds a task of the running actor or thread. */
+    @Override
+    public void execute(Runnable task) {
+        Objects.requireNonNull(task, "task");
+        SimulatedThread caller = SimulatedThread.current();
+        boolean own = caller != null && caller.process == process;
+        execute(own ? caller.owner() : process.node().endpoint(), task, false);
+    }
+
+    /** @param internal true for a library's own task; see {@link Pending#isInternal} */
+    public void execute(Endpoint owner, Runnable task, boolean internal) {
+        process.jvm.becomesConcurrent();
+        Task pending = new Submitted(owner, internal);
+        process.jvm.port.queue(pending);
+        add(new Job() {
+            @Override
+            protected Pending next() {
+                return pending;
+            }
+
+            @Override
+            protected void run() {
+                if (!internal) {
+                    process.jvm.port.enters();
+                }
+                task.run();
+            }
+        });
+    }
+
+    private void offer(Job job) {
+        taken++;
+        job.offered = job.next();
+        process.jvm.port.ready(job.offered, job.turn);
+    }
+
+    void update(Job job) {
+        Pending next = job.next();
+        if (next != job.offered) {
+            process.jvm.port.withdraw(job.offered);
+            job.offered = next;
+            process.jvm.port.ready(next, job.turn);
+        }
+    }
+
+    void remove(Job job) {
+        job.pool = null;
+        if (job.offered == null) {
+            waiting.remove(job);
+        } else {
+            process.jvm.port.withdraw(job.offered);
+            job.offered = null;
+            release();
+        }
+    }
+
+    void run(Job job) {
+        Endpoint owner = job.offered.receiver();
+        job.offered = null;
+        job.pool = null;
+        try {
+            workers.run(owner, job::run);
+        } finally {
+            release();
+        }
+    }
+
+    /** Frees a thread for the next job. */
+    void release() {
+        taken--;
+        if (hasFreeThread() && !waiting.isEmpty() && process.isAlive()) {
+            offer(waiting.remove());
+        }
+    }
+
+    /** Takes back a thread that was {@linkplain #release released} while its job waited. */
+    void reclaim() {
+        taken++;
+    }
+}

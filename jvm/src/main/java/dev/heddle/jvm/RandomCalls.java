@@ -1,0 +1,142 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.random.Mix64;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The random generators. In a simulation, those without a seed draw from the generator of the running node. */
+public final class RandomCalls {
+    private static final long SEED = Memory.UNSAFE.objectFieldOffset(Random.class, "seed");
+    /** The seed that marks a {@link Random} that was created without one. */
+    private static final long UNSEEDED = 0x4EDD1E5EED5L;
+    private static final Random NODES = new Random(UNSEEDED);
+    private static final long UNSEEDED_STATE = state(NODES);
+
+    private RandomCalls() {}
+
+    private static long draw() {
+        return Carrier.current().draw();
+    }
+
+    private static long state(Random random) {
+        AtomicLong seed = (AtomicLong) Memory.UNSAFE.getReference(random, SEED);
+        return seed == null ? 0 : seed.get();
+    }
+
+    /**
+     * Marks a new generator instead of seeding it, because it may be kept for later executions. The constructor
+     * combines the result with the clock.
+     */
+    @Intercept.Body("java.util.Random.seedUniquifier")
+    public static long seedUniquifier() {
+        return UNSEEDED ^ ClockCalls.nanoTime();
+    }
+
+    public static boolean isUnseeded(Random random) {
+        return Carrier.current() != null && (random instanceof ThreadLocalRandom || state(random) == UNSEEDED_STATE);
+    }
+
+    @Intercept.Body(value = "java.util.Random.next", when = "isUnseeded")
+    public static int next(Random random, int bits) {
+        return (int) (draw() >>> Long.SIZE - bits);
+    }
+
+    /** Uses the polar method, but discards its second value, which could leak into the next execution. */
+    @Intercept.Body(value = "java.util.Random.nextGaussian", when = "isUnseeded")
+    public static double nextGaussian(Random random) {
+        double x;
+        double square;
+        do {
+            x = 2 * nextDouble() - 1;
+            double y = 2 * nextDouble() - 1;
+            square = x * x + y * y;
+        } while (square >= 1 || square == 0);
+        return x * StrictMath.sqrt(-2 * StrictMath.log(square) / square);
+    }
+
+    @Intercept.Body({"java.lang.Math.random", "java.lang.StrictMath.random"})
+    public static double nextDouble() {
+        return (draw() >>> 11) * 0x1.0p-53;
+    }
+
+    @Intercept.Body("java.util.concurrent.ThreadLocalRandom.nextSeed")
+    public static long nextSeed() {
+        return draw();
+    }
+
+    /** Pools choose a queue by this number. */
+    @Intercept.Body("java.util.concurrent.ThreadLocalRandom.getProbe")
+    public static int probe() {
+        return 1;
+    }
+
+    /** The JDK's own choices differ between its versions, so they leave the node's generator as it is. */
+    @Intercept.Body("java.util.concurrent.ThreadLocalRandom.nextSecondarySeed")
+    public static int nextSecondarySeed() {
+        SimulatedThread thread = SimulatedThread.current();
+        boolean own = thread != null && thread.carrier.initialization == null;
+        return (int) (own ? thread.process.drawAside() : Carrier.current().process().statics.drawAside());
+    }
+
+    /** {@link UUID#randomUUID} draws here too. */
+    @Intercept.Body("java.security.SecureRandom.nextBytes")
+    public static void nextBytes(Object random, byte[] bytes) {
+        for (int i = 0; i < bytes.length; i += Long.BYTES) {
+            long bits = draw();
+            for (int k = i; k < Math.min(bytes.length, i + Long.BYTES); k++, bits >>>= Byte.SIZE) {
+                bytes[k] = (byte) bits;
+            }
+        }
+    }
+
+    @Intercept.Body("java.security.SecureRandom.generateSeed")
+    public static byte[] generateSeed(Object random, int count) {
+        byte[] bytes = new byte[count];
+        nextBytes(random, bytes);
+        return bytes;
+    }
+
+    @Intercept.Body({"java.util.random.RandomGenerator.getDefault", "java.util.random.RandomGenerator.of"})
+    public static Object defaultGenerator() {
+        return new Random(UNSEEDED);
+    }
+
+    /** The generator of {@link Collections#shuffle(List)}. */
+    @Intercept.Read("java.util.Collections.r")
+    public static Object shuffler(Object real) {
+        return Carrier.current() == null ? real : NODES;
+    }
+
+    @Intercept.Read("java.util.SplittableRandom.defaultGen")
+    public static Object splitter(Object real) {
+        return Carrier.current() == null ? real : new AtomicLong(draw());
+    }
+
+    /** The first index of an iteration over {@link Set#of} and {@link Map#of}. */
+    @Intercept.Read("java.util.ImmutableCollections.SALT32L")
+    public static long salt(long real) {
+        Carrier carrier = Carrier.current();
+        return carrier == null ? real : salt(carrier);
+    }
+
+    @Intercept.Read("java.util.ImmutableCollections.REVERSE")
+    public static boolean reverse(boolean real) {
+        Carrier carrier = Carrier.current();
+        return carrier == null ? real : (salt(carrier) & 1) == 0;
+    }
+
+    /** The result of an initializer may be kept for later executions, so it must not follow the seed. */
+    private static long salt(Carrier carrier) {
+        boolean kept = carrier.initialization != null || carrier.initializers > 0
+                || carrier.running != null && carrier.running.process.node() == null;
+        return Mix64.mix(kept ? 1 : carrier.process().statics.seed() + 1) >>> Integer.SIZE;
+    }
+
+    /** Applications derive ids from the process id. */
+    @Intercept.Call(value = "java.lang.ProcessHandle.pid", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static long pid(ProcessHandle process) {
+        return Carrier.current() == null ? process.pid() : 1;
+    }
+}

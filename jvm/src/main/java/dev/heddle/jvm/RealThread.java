@@ -1,0 +1,156 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.ExecutionThreads;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+
+/** The real thread beneath a {@link SimulatedThread}. */
+final class RealThread implements ExecutionThreads.Waiter {
+    private static final Memory UNSAFE = Memory.UNSAFE;
+    private static final long LOCALS = UNSAFE.objectFieldOffset(Thread.class, "threadLocals");
+    private static final long INHERITABLE = UNSAFE.objectFieldOffset(Thread.class, "inheritableThreadLocals");
+    private static final long INTERRUPTED = UNSAFE.objectFieldOffset(Thread.class, "interrupted");
+    private static final Method START = method(Thread.class, "start0");
+    /** Null if thread groups do not keep their threads, as from Java 19 on. */
+    private static final Method START_FAILED = method(ThreadGroup.class, "threadStartFailed", Thread.class);
+
+    private final SimulatedThread simulated;
+    private boolean borrowed;
+    private boolean started;
+    /** The worker's thread-local variables while it is idle, and those of the lender while it runs. */
+    private Object locals;
+    private Object inheritable;
+    private SimulatedThread outerMounted;
+    private SimulatedThread outerRunning;
+    private boolean lenderInterrupted;
+
+    RealThread(SimulatedThread simulated) {
+        this.simulated = simulated;
+    }
+
+    private static Method method(Class<?> type, String name, Class<?>... parameters) {
+        try {
+            Method method = type.getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException absent) {
+            return null;
+        }
+    }
+
+    /** Lets a worker take over the calling thread. */
+    void borrow(Carrier carrier) {
+        borrowed = true;
+        simulated.carrier = carrier;
+        outerMounted = carrier.mounted;
+        outerRunning = carrier.running;
+        carrier.mounted = simulated;
+        carrier.running = simulated;
+        lenderInterrupted = Thread.interrupted();
+        swapLocals();
+    }
+
+    void giveBack() {
+        Carrier carrier = simulated.carrier;
+        swapLocals();
+        if (Thread.interrupted() != lenderInterrupted || lenderInterrupted) {
+            UNSAFE.putBoolean(carrier.thread, INTERRUPTED, lenderInterrupted);
+        }
+        carrier.mounted = outerMounted;
+        carrier.running = outerRunning;
+        if (carrier.thread.getContextClassLoader() != simulated.process.jvm.loader && outerMounted == null) {
+            carrier.thread.setContextClassLoader(simulated.process.jvm.loader);
+        }
+    }
+
+    private void swapLocals() {
+        locals = swap(LOCALS, locals);
+        inheritable = swap(INHERITABLE, inheritable);
+    }
+
+    private Object swap(long field, Object value) {
+        Object old = UNSAFE.getReference(thread(), field);
+        if (old != value) {
+            UNSAFE.putReference(thread(), field, value);
+        }
+        return old;
+    }
+
+    boolean isOutermost() {
+        return outerMounted == null;
+    }
+
+    /** Returns true if the application has created the thread. */
+    boolean isOwn() {
+        return !borrowed;
+    }
+
+    /** Sets the real interrupt status of a thread that is about to run, without calling an overriding method. */
+    void restoreInterrupt() {
+        if (simulated.interrupted) {
+            simulated.interrupted = false;
+            UNSAFE.putBoolean(thread(), INTERRUPTED, true);
+        }
+    }
+
+    @Override
+    public Thread thread() {
+        return simulated.carrier.thread;
+    }
+
+    /** A thread in {@code wait} has to release the real lock, which only the real method does. */
+    @Override
+    public void block() throws InterruptedException {
+        if (simulated.inWait) {
+            simulated.lock.wait();
+        } else {
+            UNSAFE.park(false, 0);
+        }
+    }
+
+    @Override
+    public void unblock(Runnable giveTurn) {
+        Thread thread = thread();
+        if (isOwn() && !started) {
+            started = true;
+            restoreInterrupt();
+            simulated.process.jvm.world.threads().started(thread);
+            giveTurn.run();
+            start(thread);
+        } else if (simulated.inWait) {
+            Object lock = simulated.lock;
+            synchronized (lock) {
+                giveTurn.run();
+                lock.notifyAll();
+            }
+        } else {
+            giveTurn.run();
+            UNSAFE.unpark(thread);
+        }
+    }
+
+    /** Does the part of {@link Thread#start} that creates the thread of the operating system. */
+    static void start(Thread thread) {
+        invoke(START, thread);
+    }
+
+    /** Removes a thread that was never really started from its group, which would keep it forever. */
+    static void neverStarts(Thread thread) {
+        if (START_FAILED != null) {
+            invoke(START_FAILED, thread.getThreadGroup(), thread);
+        }
+    }
+
+    private static void invoke(Method method, Object receiver, Object... arguments) {
+        try {
+            method.invoke(receiver, arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.PrintedText;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.WorldOptions;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The processes and threads of one world. Only one of their threads runs at any time. */
+public final class SimulatedJvm {
+    /** The number of processors that each process sees, on every machine. */
+    static final int PROCESSORS = 4;
+
+    final World world;
+    final Port port;
+    final ClassLoader loader;
+    final IntrinsicLocks locks = new IntrinsicLocks();
+    final DeadlockDetector deadlocks = new DeadlockDetector(this);
+    final SharedAccesses accesses;
+    /** The threads that wait or are preempted, in the order in which they were suspended. */
+    final List<SimulatedThread> suspended = new ArrayList<>();
+    /** The process whose clock and static fields the scenario's functions see. */
+    SimulatedProcess observed;
+    int preempted;
+    private final List<SimulatedProcess> processes = new ArrayList<>();
+    private final SimulatedProcess background;
+    private final Deque<Runnable> backlog = new ArrayDeque<>();
+
+    /**
+     * Creates the JVM of a world.
+     *
+     * @param loader the context class loader of all threads
+     * @param statics the static state until {@link #reset} is called
+     */
+    public SimulatedJvm(World world, ClassLoader loader, StaticState statics) {
+        Agent.install();
+        this.world = world;
+        this.loader = loader;
+        port = world.port();
+        accesses = new SharedAccesses(world.preemptions());
+        background = new SimulatedProcess(this, null, statics);
+        observed = background;
+        PrintedText.capture();
+        port.log().source(() -> SimulatedThread.current() == null ? null : SimulatedThread.current().owner());
+    }
+
+    /** Runs the code that defines a scenario. It sees the clock at the beginning of an execution. */
+    public static <T> T define(StaticState statics, ClassLoader loader, Supplier<T> code) {
+        World none = new World(new WorldOptions(List.of("setup"), NetworkKind.FIFO, Timing.SIMULATED, Duration.ZERO));
+        return new SimulatedJvm(none, loader, statics).observe(code);
+    }
+
+    /** Runs code, such as a class loader's, as if the calling thread were in no simulation. */
+    public static <T> T outside(Supplier<T> code) {
+        Carrier carrier = Agent.isInstalled() ? Carrier.current() : null;
+        return carrier == null ? code.get() : carrier.outside(code);
+    }
+
+    /** Runs code of the application, such as {@code toString}, in a way that does not change the execution. */
+    public static <T> T withoutEffect(Supplier<T> code) {
+        Carrier carrier = Carrier.current();
+        return carrier == null ? code.get() : carrier.jvm.observe(code);
+    }
+
+    /** Starts a process for the current incarnation of a node. */
+    public SimulatedProcess start(Node node, StaticState statics) {
+        SimulatedProcess process = new SimulatedProcess(this, node, statics);
+        processes.add(process);
+        return process;
+    }
+
+    /**
+     * Returns the process for work that belongs to no node. Its code is never suspended: if it waits, only the
+     * {@linkplain #defer deferred} work runs.
+     */
+    public SimulatedProcess background() {
+        return background;
+    }
+
+    /** Runs work in the {@link #background} process before the current step ends. */
+    public void defer(Runnable work) {
+        backlog.add(work);
+    }
+
+    /** Runs one piece of deferred work. Returns false if there is none. */
+    boolean runNextDeferred() {
+        Runnable work = backlog.poll();
+        if (work != null) {
+            background.run(null, work);
+        }
+        return work != null;
+    }
+
+    /** Runs all deferred work. Returns false if there is none. */
+    boolean runDeferred() {
+        boolean any = false;
+        while (runNextDeferred()) {
+            any = true;
+        }
+        return any;
+    }
+
+    /** Runs code as an {@linkplain Carrier observer}. */
+    public <T> T observe(Supplier<T> code) {
+        Thread thread = Thread.currentThread();
+        Carrier known = Carrier.of(thread);
+        Carrier carrier = known == null ? Carrier.add(thread, this) : known;
+        SimulatedJvm outerJvm = carrier.jvm;
+        SimulatedThread outer = carrier.running;
+        ClassLoader outerLoader = thread.getContextClassLoader();
+        carrier.jvm = this;
+        carrier.running = null;
+        // Libraries find their configuration and services through the context class loader.
+        thread.setContextClassLoader(loader);
+        try {
+            return code.get();
+        } finally {
+            thread.setContextClassLoader(outerLoader);
+            carrier.jvm = outerJvm;
+            carrier.running = outer;
+            if (known == null) {
+                Carrier.remove(carrier);
+            }
+        }
+    }
+
+    /** Returns true while a thread is preempted. */
+    public boolean isPreempted() {
+        return preempted > 0;
+    }
+
+    /** Tells that several actors, tasks or threads may share memory from now on, so that preemption can matter. */
+    public void becomesConcurrent() {
+        accesses.becomeConcurrent();
+    }
+
+    /** Ends all threads of a node that is down. Their {@code catch} and {@code finally} blocks do not run. */
+    public void abandon(Node node) {
+        for (SimulatedThread next = nextToEnd(node); next != null; next = nextToEnd(node)) {
+            next.abandon();
+        }
+        for (SimulatedProcess process : processes) {
+            if (process.node() == node) {
+                process.end();
+            }
+        }
+        processes.removeIf(process -> process.node() == node);
+    }
+
+    /** Returns a suspended thread of a node, or null. A thread in {@code wait} needs its lock again to end. */
+    private SimulatedThread nextToEnd(Node node) {
+        for (int i = 0; i < suspended.size(); i++) {
+            SimulatedThread thread = suspended.get(i);
+            if (thread.process.node() == node && (!thread.inWait || locks.holder(thread.lock) == null)) {
+                return thread;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Forgets the last execution, whose nodes have all been abandoned.
+     *
+     * @param statics the static state of the {@link #background} process from now on
+     */
+    public void reset(StaticState statics) {
+        backlog.clear();
+        accesses.reset();
+        background.statics = statics;
+        observed = background;
+    }
+}

@@ -1,0 +1,130 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Node;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
+public final class SimulatedProcess {
+    final SimulatedJvm jvm;
+    /** The threads that the application has started. */
+    final List<SimulatedThread> started = new ArrayList<>();
+    StaticState statics;
+    Thread.UncaughtExceptionHandler defaultHandler;
+    IntConsumer onExit;
+    private final Node node;
+    private final int incarnation;
+    private final Workers workers = new Workers(this, "main");
+    private final Map<Object, Object> singletons = new HashMap<>();
+    private Object attachment;
+    private boolean ended;
+    private long draws;
+
+    SimulatedProcess(SimulatedJvm jvm, Node node, StaticState statics) {
+        this.jvm = jvm;
+        this.node = node;
+        this.statics = statics;
+        incarnation = node == null ? 0 : node.incarnation();
+    }
+
+    /** Returns the process that the calling thread runs or observes, or null outside of a simulation. */
+    public static SimulatedProcess current() {
+        Carrier carrier = Carrier.current();
+        return carrier == null ? null : carrier.process();
+    }
+
+    public SimulatedJvm jvm() {
+        return jvm;
+    }
+
+    /** Returns the node, or null for the background process. */
+    public Node node() {
+        return node;
+    }
+
+    /** Returns false once the node has crashed. */
+    public boolean isAlive() {
+        return !ended && (node == null || node.up() && node.incarnation() == incarnation);
+    }
+
+    /** Returns the adapter's object for this process, or null. */
+    public Object attachment() {
+        return attachment;
+    }
+
+    public void attach(Object adaptersOwn) {
+        attachment = adaptersOwn;
+    }
+
+    /** Lets {@link System#exit} end the calling code and tell its status to a function. By default it is refused. */
+    public void onExit(IntConsumer handler) {
+        onExit = handler;
+    }
+
+    /**
+     * Runs code on the calling thread, as a thread of this process. The code may wait. Reports an exception to the
+     * engine.
+     *
+     * @param owner the actor that the code works for; null only in the background process
+     */
+    public void run(Endpoint owner, Runnable code) {
+        workers.run(owner, code);
+    }
+
+    /** Runs code like {@link #run}, but returns its result and passes on its exceptions. */
+    public <T> T call(Endpoint owner, Supplier<T> code) {
+        return workers.call(owner, code);
+    }
+
+    /** Runs code as an observer of this process. */
+    public <T> T observe(Supplier<T> code) {
+        SimulatedProcess before = jvm.observed;
+        jvm.observed = this;
+        try {
+            return code.get();
+        } finally {
+            jvm.observed = before;
+        }
+    }
+
+    /** Returns the process's own {@link ForkJoinPool#commonPool}. */
+    public ForkJoinPool commonPool() {
+        return singleton(CommonPool.class, () -> new CommonPool(this));
+    }
+
+    /** Returns the process's only object for a key, and creates it on first use. */
+    @SuppressWarnings("unchecked")
+    <T> T singleton(Object key, Supplier<T> factory) {
+        T known = (T) singletons.get(key);
+        if (known == null) {
+            known = factory.get();
+            singletons.put(key, known);
+        }
+        return known;
+    }
+
+    /** Returns the wall clock time, in nanoseconds since 1970-01-01T00:00:00Z. */
+    long wallNanos() {
+        return node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos());
+    }
+
+    /** Returns 64 random bits that are the same in every execution. They leave the node's generator as it is. */
+    long drawAside() {
+        return Mix64.mix(++draws);
+    }
+
+    void end() {
+        ended = true;
+        for (SimulatedThread thread : started) {
+            thread.forget();
+        }
+        started.clear();
+    }
+}

@@ -1,0 +1,342 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.world.UncontrolledBehavior;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/**
+ * A thread of a simulated process: a thread that the application has started, or one of the {@link Workers} of a pool.
+ *
+ * <p>Every kind of waiting ends in {@link #await}: the thread is suspended until another thread {@linkplain #wake
+ * wakes} it or its timer fires, and the engine has chosen it.
+ */
+public final class SimulatedThread {
+    static final long FOREVER = Long.MAX_VALUE;
+
+    /** The reason why a thread does not run. */
+    enum State { NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED }
+
+    final SimulatedProcess process;
+    final Spinning spinning = new Spinning(this);
+    /** The objects whose intrinsic locks it has taken; it may have released some of them since. */
+    final List<Object> locked = new ArrayList<>();
+    String name;
+    Carrier carrier;
+    /** The pool of a worker, or null. */
+    Pool pool;
+    /** The JDK's pool that a started thread works for, and true once it has submitted a task to that pool. */
+    ThreadPoolExecutor executor;
+    boolean feedsExecutor;
+    State state = State.NEW;
+    /** The object that it is parked on, or null. */
+    Object blocker;
+    /** The object whose intrinsic lock it needs to go on, or null. */
+    Object lock;
+    /** True within a call of {@code wait} on {@link #lock}. */
+    boolean inWait;
+    /** True if its last call of {@code wait} ended by a notification. */
+    boolean notified;
+    /** The message, timer or task that its code was handling when it was last suspended. */
+    Pending handled;
+    /** Counts its suspensions. */
+    int suspensions;
+    /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
+    int watchedAt;
+    /** True if its pool has added a thread for the time of its current wait. */
+    boolean replaced;
+    boolean permit;
+    /** The interrupt status while it is suspended. */
+    boolean interrupted;
+    private final RealThread real = new RealThread(this);
+    private Endpoint owner;
+    private Object attachment;
+    private Timer timeout;
+
+    SimulatedThread(SimulatedProcess process, String name) {
+        this.process = process;
+        this.name = name;
+    }
+
+    /** Returns the simulated thread that the calling thread runs, or null. */
+    public static SimulatedThread current() {
+        Carrier carrier = Carrier.of(Thread.currentThread());
+        return carrier == null ? null : carrier.running;
+    }
+
+    /** Returns the simulated thread that occupies a real thread, or null. */
+    static SimulatedThread on(Thread thread) {
+        Carrier carrier = thread == null ? null : Carrier.of(thread);
+        return carrier == null ? null : carrier.mounted;
+    }
+
+    public SimulatedProcess process() {
+        return process;
+    }
+
+    /** Returns the actor or thread that the running code works for, or null in the background process. */
+    public Endpoint owner() {
+        return owner;
+    }
+
+    public void owner(Endpoint actor) {
+        owner = actor;
+    }
+
+    /** Returns the adapter's object for this thread, or null. */
+    public Object attachment() {
+        return attachment;
+    }
+
+    public void attach(Object adaptersOwn) {
+        attachment = adaptersOwn;
+    }
+
+    // ---- beginning and end ----
+
+    /** Lets a worker run on the calling thread. */
+    void mount(Carrier on, Endpoint actor) {
+        owner = actor;
+        state = State.RUNNING;
+        spinning.reset();
+        real.borrow(on);
+        runs();
+    }
+
+    /** Returns false if a worker runs within the code of another thread. */
+    boolean isOutermost() {
+        return real.isOutermost();
+    }
+
+    void unmount() {
+        state = State.ENDED;
+        process.jvm.locks.ended(this);
+        real.giveBack();
+    }
+
+    /** Registers a new thread of the application. It really starts when the engine chooses it. */
+    void start(Thread thread) {
+        carrier = Carrier.add(thread, process.jvm);
+        carrier.jvm = process.jvm;
+        carrier.mounted = this;
+        carrier.running = this;
+        process.started.add(this);
+        String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
+        owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
+        process.jvm.becomesConcurrent();
+        process.jvm.port.ready(new NamedTask(owner, "start", false), this::resume);
+    }
+
+    /** Returns true for a thread of the application, and false for a worker. */
+    boolean isStarted() {
+        return real.isOwn();
+    }
+
+    /** Called on a thread of the application when its code has ended. */
+    void exit() {
+        try {
+            process.jvm.runDeferred();
+        } catch (HookError error) {
+            process.jvm.world.threads().fail(error);
+        }
+        state = State.ENDED;
+        process.jvm.locks.notifyWaiters(process.jvm, carrier.thread, true);
+        process.jvm.locks.ended(this);
+        carrier.running = null;
+        carrier.jvm = null;
+        process.jvm.world.threads().leave();
+    }
+
+    /** Forgets a thread of the application whose process has ended. */
+    void forget() {
+        Carrier.remove(carrier);
+        if (state == State.NEW) {
+            RealThread.neverStarts(carrier.thread);
+        }
+    }
+
+    /** Reports an exception that has ended the thread's code. */
+    void uncaught(Throwable thrown) {
+        Port port = process.jvm.port;
+        Endpoint culprit = owner != null ? owner : port.running();
+        if (thrown instanceof HookError error) {
+            throw error;
+        } else if (thrown instanceof OutOfMemoryError) {
+            // The available memory differs between runs, so this cannot be replayed.
+            port.uncontrolled(new UncontrolledBehavior(
+                    (culprit == null ? name : culprit.name()) + " ran out of memory (" + thrown.getMessage() + ")",
+                    "use less memory in the handler, or give the JVM more, as with HEDDLE_JAVA_OPTIONS=-Xmx4g",
+                    thrown));
+        } else if (!(thrown instanceof PowerLoss) && culprit != null && process.isAlive()) {
+            port.failed(new Failure(culprit.node().index(), culprit.name(), thrown));
+        }
+    }
+
+    /**
+     * Reports that the running code has done something that cannot be controlled.
+     *
+     * @param what the action, such as "opened a socket"
+     * @return the error to throw, so that the code ends
+     */
+    public Error refuse(String what, String remedy) {
+        Endpoint culprit = owner != null ? owner : process.jvm.port.running();
+        if (process.isAlive() && (culprit == null || culprit.node().up())) {
+            String line = (culprit == null ? "the actor system" : culprit.name()) + " " + what + Frames.caller();
+            process.jvm.port.uncontrolled(new UncontrolledBehavior(line, remedy, new IllegalStateException(line)));
+        }
+        return new PowerLoss();
+    }
+
+    // ---- waiting ----
+
+    /**
+     * Suspends the calling thread, which is this thread, until it is woken or the time is over. May return early if it
+     * is {@link State#PARKED}.
+     *
+     * @param nanos the longest wait in virtual time, or {@link #FOREVER}
+     */
+    void await(State why, long nanos) {
+        SimulatedJvm jvm = process.jvm;
+        if (process.node() == null) {
+            if (!jvm.runNextDeferred() && why != State.SLEEPING) {
+                throw refuse("waited while no other code could run", "start this work from an actor");
+            }
+            return;
+        }
+        requireAlive();
+        if (jvm.runDeferred() && why == State.PARKED) {
+            return;
+        }
+        state = why;
+        if (nanos != FOREVER) {
+            timeout = new WakeUp(this, jvm.port.nowNanos() + nanos);
+            jvm.port.arm(timeout);
+        }
+        suspend();
+    }
+
+    /** Returns true if it waits without a timeout. */
+    boolean waitsForever() {
+        return timeout == null && (state == State.PARKED || state == State.WAITING || state == State.BLOCKED);
+    }
+
+    /** Lets a waiting thread go on, as soon as the engine chooses it. */
+    void wake() {
+        if (timeout != null) {
+            process.jvm.port.cancel(timeout);
+            timeout = null;
+        }
+        state = State.READY;
+        process.jvm.port.ready(new NamedTask(owner, "resume", false), this::resume);
+    }
+
+    /** Called when the timer of a wait fires. */
+    void timedOut() {
+        timeout = null;
+        resume();
+    }
+
+    /** Suspends the calling thread, which is this thread, and lets the engine choose what runs next. */
+    public void yieldTurn() {
+        if (process.node() != null) {
+            requireAlive();
+            process.jvm.runDeferred();
+            wake();
+            suspend();
+        }
+    }
+
+    /** Suspends the calling thread, which is this thread, for a moment. */
+    void preempt(String place) {
+        process.jvm.runDeferred();
+        state = State.PREEMPTED;
+        process.jvm.preempted++;
+        process.jvm.port.ready(new NamedTask(owner, "resume at " + place, false) {
+            @Override
+            protected boolean isPreempted() {
+                return true;
+            }
+        }, this::resume);
+        try {
+            suspend();
+        } finally {
+            process.jvm.preempted--;
+        }
+    }
+
+    private void suspend() {
+        SimulatedJvm jvm = process.jvm;
+        handled = jvm.port.handled();
+        suspensions++;
+        interrupted = Thread.interrupted();
+        jvm.locks.suspended(this);
+        jvm.suspended.add(this);
+        replaced = pool != null && state != State.PREEMPTED && pool.kind().compensates() && Frames.isManaged();
+        if (replaced) {
+            pool.release();
+        }
+        jvm.deadlocks.check(this);
+        carrier.outside(() -> {
+            jvm.world.threads().suspend(real);
+            return null;
+        });
+        if (replaced) {
+            pool.reclaim();
+        }
+        real.restoreInterrupt();
+        requireAlive();
+    }
+
+    /** Hands the current step to this thread, unless it still needs a lock. */
+    private void resume() {
+        SimulatedJvm jvm = process.jvm;
+        if (lock != null && jvm.locks.holder(lock) != null) {
+            state = State.BLOCKED;
+            jvm.deadlocks.check(this);
+            return;
+        }
+        if (handled != null) {
+            jvm.port.continues(owner, handled);
+        }
+        leaveSuspension();
+        runs();
+        jvm.world.threads().resume(real);
+    }
+
+    /** Lets a suspended thread of a node that is down end its code. */
+    void abandon() {
+        leaveSuspension();
+        SimulatedJvm.outside(() -> {
+            process.jvm.world.threads().visit(real);
+            return null;
+        });
+    }
+
+    private void leaveSuspension() {
+        process.jvm.suspended.remove(this);
+        process.jvm.locks.resumed(this);
+        state = State.RUNNING;
+        timeout = null;
+    }
+
+    private void runs() {
+        if (process.node() != null) {
+            process.jvm.observed = process;
+            process.jvm.accesses.update();
+        }
+    }
+
+    private void requireAlive() {
+        if (!process.isAlive()) {
+            throw new PowerLoss();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.heddle.jvm;
+
+/**
+ * Lets time pass for a thread that waits in a loop. Code takes no virtual time, so such a thread would otherwise keep
+ * the clock and all other threads from going on.
+ */
+final class Spinning {
+    /** The number of polls after which the thread pauses. */
+    private static final int POLLS = 10_000;
+    /** A reading of the clock counts as this many polls. */
+    static final int CLOCK = 10;
+    static final int YIELD = POLLS;
+    /** The first pauses are as long as the polls would really take. Later pauses grow, so that long waits end. */
+    private static final int SHORT_PAUSES = 1_000;
+    private static final long SHORT_NANOS = 100_000;
+    private static final long LONGEST_NANOS = 100_000_000;
+
+    private final SimulatedThread thread;
+    private int polls;
+    private int pauses;
+    private long pauseNanos;
+    private boolean pausing;
+    /** The thread's number of suspensions after its last pause. */
+    private int suspensions;
+
+    Spinning(SimulatedThread thread) {
+        this.thread = thread;
+    }
+
+    void reset() {
+        polls = 0;
+        pauses = 0;
+        suspensions = thread.suspensions;
+    }
+
+    boolean isPausing() {
+        return pausing;
+    }
+
+    /** Counts operations by which the thread may be looking for a change. */
+    void poll(int count) {
+        if (thread.carrier.initialization != null || thread.process.node() == null) {
+            return;
+        }
+        if (suspensions != thread.suspensions) {
+            // The thread has really waited since.
+            reset();
+        }
+        polls += count;
+        if (polls >= POLLS) {
+            polls = 0;
+            pause();
+        }
+    }
+
+    private void pause() {
+        if (Frames.canBePreempted(thread)) {
+            pauseNanos = ++pauses <= SHORT_PAUSES ? SHORT_NANOS : Math.min(LONGEST_NANOS, pauseNanos + pauseNanos / 10);
+            pausing = true;
+            try {
+                thread.await(SimulatedThread.State.SLEEPING, pauseNanos);
+            } finally {
+                pausing = false;
+            }
+            suspensions = thread.suspensions;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.heddle.jvm;
+
+import dev.heddle.jvm.rewriting.Intercept;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The JDK's own static state, and the ways to reach the static fields of a class without naming it. */
+public final class StaticCalls {
+    private StaticCalls() {}
+
+    /** Returns the state of the calling thread's process, or null outside of a simulation. */
+    private static StaticState state() {
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return null;
+        }
+        carrier.dependsOnProcess();
+        return carrier.process().statics;
+    }
+
+    @Intercept.Read("java.lang.System.props")
+    public static Properties properties(Properties real) {
+        StaticState state = state();
+        return state == null ? real : state.properties(real);
+    }
+
+    @Intercept.Read("java.sql.DriverManager.registeredDrivers")
+    public static Object drivers(Object real) {
+        StaticState state = state();
+        return state == null ? real : state.value("drivers", CopyOnWriteArrayList::new);
+    }
+
+    /** Each process looks for drivers when it first needs one. */
+    @Intercept.Read("java.sql.DriverManager.driversInitialized")
+    public static boolean hasDrivers(boolean real) {
+        StaticState state = state();
+        // The JDK reads the field twice before it looks, once with and once without a lock.
+        return state == null ? real : state.next("driversInitialized") > 1;
+    }
+
+    @Intercept.Body("java.lang.Thread.nextThreadNum|java.lang.Thread$ThreadNumbering.next")
+    public static int threadNumber() {
+        return state().next("Thread");
+    }
+
+    @Intercept.Body("java.util.Timer.serialNumber")
+    public static int timerNumber() {
+        return state().next("Timer");
+    }
+
+    @Intercept.Body("java.util.concurrent.ForkJoinPool.getAndAddPoolIds")
+    public static int forkJoinPoolNumber() {
+        return state().next("ForkJoinPool");
+    }
+
+    @Intercept.Read("java.util.concurrent.Executors$DefaultThreadFactory.poolNumber")
+    public static Object poolNumber(Object real) {
+        StaticState state = state();
+        return state == null ? real : new AtomicInteger(1 + state.next("pool"));
+    }
+
+    @Intercept.BeforeCall(value = "java.lang.Class.forName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeForName(String name) {
+        beforeForName(name, true, Thread.currentThread().getContextClassLoader());
+    }
+
+    @Intercept.BeforeCall(value = "java.lang.Class.forName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeForName(String name, boolean initialize, ClassLoader loader) {
+        try {
+            if (initialize && name != null) {
+                Instructions.useStatics(Class.forName(name, false, loader));
+            }
+        } catch (ClassNotFoundException missing) {
+            // The original call reports it.
+        }
+    }
+
+    @Intercept.BeforeCall(value = {"java.lang.reflect.Field.get", "java.lang.reflect.Field.getBoolean",
+        "java.lang.reflect.Field.getInt", "java.lang.reflect.Field.getLong", "java.lang.reflect.Field.getDouble"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeRead(Field field, Object object) {
+        if (field != null && Modifier.isStatic(field.getModifiers())) {
+            Instructions.useStatics(field.getDeclaringClass());
+        }
+    }
+
+    @Intercept.BeforeCall(value = "java.lang.reflect.Field.set", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeWrite(Field field, Object object, Object value) {
+        beforeRead(field, object);
+    }
+}

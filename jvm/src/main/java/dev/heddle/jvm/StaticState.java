@@ -1,0 +1,90 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.random.Mix64;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The state that all threads of a JVM share: static fields, system properties, and the counters behind identity hashes
+ * and the names of threads.
+ */
+public final class StaticState {
+    /** The state after the scenario was defined, or null for that state itself. */
+    final StaticState defined;
+    final Map<ClassStatics, Initialization> classes = new HashMap<>();
+    /** The identity hashes of the application's objects. */
+    final HashSequence hashes = new HashSequence();
+    /** The identity hashes that observers and the background cause, so that those above do not depend on them. */
+    final HashSequence otherHashes = new HashSequence();
+    /** True if several nodes use this state. */
+    final boolean shared;
+    private final LongSupplier seed;
+    private final Map<String, Integer> counters = new HashMap<>();
+    private final Map<String, Object> values = new HashMap<>();
+    private final Map<Object, Long> threadIds = new IdentityHashMap<>();
+    private Properties properties;
+    private long observedDraws;
+
+    private StaticState(StaticState defined, LongSupplier seed, boolean shared) {
+        this.defined = defined;
+        this.seed = seed;
+        this.shared = shared;
+    }
+
+    /** Creates the state in which a scenario is defined. */
+    public StaticState() {
+        this(null, () -> 0, false);
+    }
+
+    /**
+     * Returns the state of a new JVM. It has the system properties of this state, and the values that were assigned to
+     * static fields after their classes were initialized.
+     *
+     * @param seed returns a seed for everything that differs between two starts of a JVM
+     * @param byAllNodes true if the nodes of an execution share the JVM
+     */
+    public StaticState restarted(LongSupplier seed, boolean byAllNodes) {
+        return new StaticState(this, seed, byAllNodes);
+    }
+
+    long seed() {
+        return seed.getAsLong();
+    }
+
+    /** Returns 64 random bits for an observer. */
+    long drawAside() {
+        return Mix64.mix(seed(), ++observedDraws);
+    }
+
+    /** Returns the next number of a counter, from 0. */
+    int next(String counter) {
+        return counters.merge(counter, 1, Integer::sum) - 1;
+    }
+
+    /** Returns the id of a thread or worker. Ids are given out in the order in which the application asks for them. */
+    long threadId(Object thread) {
+        return threadIds.computeIfAbsent(thread, unknown -> threadIds.size() + 2L);
+    }
+
+    /** Returns the replacement of a static field of the JDK, and creates it on first use. */
+    Object value(String name, Supplier<?> initial) {
+        Object known = values.get(name);
+        if (known == null) {
+            known = initial.get();
+            values.put(name, known);
+        }
+        return known;
+    }
+
+    /** Returns the system properties. */
+    Properties properties(Properties real) {
+        if (properties == null) {
+            properties = (Properties) (defined == null ? real : defined.properties(real)).clone();
+        }
+        return properties;
+    }
+}

@@ -1,0 +1,175 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.world.ExecutionThreads;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.util.Objects;
+import java.util.concurrent.ForkJoinWorkerThread;
+
+/** The life of a thread: start, interrupt and end, and the properties that other threads can see. */
+public final class ThreadCalls {
+    private ThreadCalls() {}
+
+    @Intercept.Call(value = "java.lang.Thread.start0", by = Intercept.Callers.JDK)
+    public static void start(Thread thread) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null || isService(thread) || carrier.running == null && carrier.initializers > 0) {
+            RealThread.start(thread);
+        } else if (SimulatedThread.on(thread) != null) {
+            throw new IllegalThreadStateException();
+        } else if (carrier.running == null && carrier.initialization == null) {
+            throw OutsideCalls.refusal("started a thread", "start it in a node, which has its own threads");
+        } else if (carrier.running == null) {
+            // Each process that uses the class initializes it again, and starts a thread of its own.
+            carrier.dependsOnProcess();
+            RealThread.neverStarts(thread);
+        } else if (carrier.running.process.node() == null) {
+            throw OutsideCalls.refusal("started a thread for all nodes", "start it in an actor, or use a cluster");
+        } else if (!carrier.running.process.isAlive()) {
+            throw new PowerLoss();
+        } else {
+            carrier.dependsOnProcess();
+            new SimulatedThread(carrier.running.process, thread.getName()).start(thread);
+        }
+    }
+
+    /** Returns true for a thread of the JDK or of the engine, and for those of an observer's parallel stream. */
+    private static boolean isService(Thread thread) {
+        return thread.getClass().getName().startsWith("jdk.internal.") || SimulatedThread.current() == null
+                && (thread instanceof ForkJoinWorkerThread || thread.getName().equals(ExecutionThreads.NAME));
+    }
+
+    @Intercept.BeforeBody("java.lang.Thread.exit")
+    public static void beforeExit() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.exit();
+        }
+    }
+
+    public static boolean runsNode() {
+        return SimulatedThread.current() != null;
+    }
+
+    /** An exception that the application has no handler for is a failure of its node. */
+    @Intercept.Body(value = "java.lang.Thread.dispatchUncaughtException", when = "runsNode")
+    public static void uncaught(Thread thread, Throwable thrown) {
+        SimulatedThread own = SimulatedThread.current();
+        Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler() instanceof ThreadGroup
+                ? own.process.defaultHandler
+                : thread.getUncaughtExceptionHandler();
+        try {
+            if (handler == null || thrown instanceof VirtualMachineError) {
+                own.uncaught(thrown);
+            } else {
+                handler.uncaughtException(thread, thrown);
+            }
+        } catch (HookError error) {
+            own.process.jvm.world.threads().fail(error);
+        } catch (PowerLoss crash) {
+            // The node has crashed in the handler.
+        }
+    }
+
+    @Intercept.Body("java.lang.Thread.setDefaultUncaughtExceptionHandler")
+    public static void setDefaultHandler(Thread.UncaughtExceptionHandler handler) {
+        Carrier.current().dependsOnProcess();
+        Carrier.current().process().defaultHandler = handler;
+    }
+
+    /** Returns true if the calling thread runs a node's code, and the given thread is another thread. */
+    public static boolean isOther(Thread thread) {
+        return thread != Thread.currentThread() && runsNode();
+    }
+
+    /** A thread that runs no code of this simulation is out of the application's reach. */
+    @Intercept.Body(value = "java.lang.Thread.interrupt", when = "isOther")
+    public static void interrupt(Thread target) {
+        SimulatedThread thread = SimulatedThread.on(target);
+        if (thread != null && thread.process.jvm == SimulatedThread.current().process.jvm) {
+            thread.interrupted = true;
+            switch (thread.state) {
+                case PARKED, SLEEPING, WAITING -> thread.wake();
+                default -> { }
+            }
+        }
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.isInterrupted", when = "isOther")
+    public static boolean isInterrupted(Thread target) {
+        SimulatedThread thread = SimulatedThread.on(target);
+        return thread != null && thread.interrupted;
+    }
+
+    @Intercept.Call("java.lang.Thread.isAlive")
+    public static boolean isAlive(Thread target) {
+        SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
+        return thread == null ? target.isAlive() : thread.state != SimulatedThread.State.ENDED;
+    }
+
+    public static boolean isKnown(Thread target) {
+        return runsNode() && SimulatedThread.on(target) != null;
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.getState", when = "isKnown")
+    public static Thread.State state(Thread target) {
+        SimulatedThread thread = SimulatedThread.on(target);
+        return switch (thread.state) {
+            case NEW, RUNNING, READY, PREEMPTED -> Thread.State.RUNNABLE;
+            case PARKED, SLEEPING, WAITING -> thread.waitsForever() ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+            case BLOCKED -> Thread.State.BLOCKED;
+            case ENDED -> Thread.State.TERMINATED;
+        };
+    }
+
+    /** A worker has the name that the thread of a real pool would have. */
+    @Intercept.Call(value = "java.lang.Thread.getName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static String name(Thread target) {
+        SimulatedThread thread = SimulatedThread.on(target);
+        return thread == null || thread.isStarted() ? target.getName() : thread.name;
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.setName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void rename(Thread target, String name) {
+        SimulatedThread thread = SimulatedThread.on(target);
+        if (thread == null || thread.isStarted()) {
+            target.setName(name);
+        } else {
+            thread.name = Objects.requireNonNull(name, "name");
+        }
+    }
+
+    @Intercept.Call(value = {"java.lang.Thread.getId", "java.lang.Thread.threadId"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    @SuppressWarnings("deprecation")
+    public static long id(Thread target) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return target.getId();
+        }
+        SimulatedThread thread = SimulatedThread.on(target);
+        // An observer runs on whichever thread is idle.
+        return thread == null && target == carrier.thread
+                ? 1
+                : carrier.process().statics.threadId(thread == null || thread.isStarted() ? target : thread);
+    }
+
+    /** Only one thread runs at a time, so a virtual thread can be an ordinary thread. */
+    @Intercept.Body(value = "java.lang.ThreadBuilders.newVirtualThread?", when = "runsNode")
+    public static Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
+        return new Virtual(task, name == null ? "" : name);
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.isVirtual", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static boolean isVirtual(Thread thread) {
+        return thread instanceof Virtual || thread.getClass().getName().equals("java.lang.VirtualThread");
+    }
+
+    private static final class Virtual extends Thread {
+        Virtual(Runnable task, String name) {
+            super(task, name);
+            setDaemon(true);
+        }
+    }
+}

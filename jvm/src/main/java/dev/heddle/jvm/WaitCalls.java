@@ -1,0 +1,156 @@
+package dev.heddle.jvm;
+
+import dev.heddle.jvm.rewriting.Intercept;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** The operations on which all waiting rests: park, wait, sleep and yield. */
+public final class WaitCalls {
+    /** The real time for which a thread waits for a lock of the JDK that a thread outside of its simulation holds. */
+    private static final long FOREIGN_NANOS = 50_000;
+
+    private WaitCalls() {}
+
+    /** @param time a deadline in milliseconds if it is absolute, otherwise nanoseconds or 0 for no limit */
+    @Intercept.Call(value = "jdk.internal.misc.Unsafe.park", by = Intercept.Callers.JDK)
+    public static void park(Object unsafe, boolean absolute, long time) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null) {
+            Memory.UNSAFE.park(absolute, time);
+            return;
+        }
+        long nanos = absolute
+                ? TimeUnit.MILLISECONDS.toNanos(time) - thread.process.wallNanos()
+                : time == 0 ? SimulatedThread.FOREVER : time;
+        thread.blocker = LockSupport.getBlocker(thread.carrier.thread);
+        if (isHeldOutside(thread)) {
+            Memory.UNSAFE.park(false, FOREIGN_NANOS);
+        } else if (!thread.permit && nanos > 0 && !Thread.currentThread().isInterrupted()) {
+            thread.await(SimulatedThread.State.PARKED, nanos);
+        }
+        thread.permit = false;
+        thread.blocker = null;
+    }
+
+    /** Returns true if a thread waits for one of the JDK's own locks, which all simulations in this JVM share. */
+    private static boolean isHeldOutside(SimulatedThread thread) {
+        if (thread.blocker == null || thread.blocker.getClass().getEnclosingClass() != ReentrantLock.class) {
+            return false;
+        }
+        Thread owner = DeadlockDetector.ownerOf(thread.blocker);
+        if (owner == null) {
+            // A fair lock may be free while the first thread in its queue has not had its turn.
+            return thread.process.jvm.suspended.stream().noneMatch(other -> other.blocker == thread.blocker);
+        }
+        Carrier carrier = Carrier.of(owner);
+        return carrier == null ? owner.isAlive() : carrier.home != thread.process.jvm;
+    }
+
+    @Intercept.Call(value = "jdk.internal.misc.Unsafe.unpark", by = Intercept.Callers.JDK)
+    public static void unpark(Object unsafe, Object target) {
+        SimulatedThread caller = SimulatedThread.current();
+        SimulatedThread thread = caller == null ? null : SimulatedThread.on((Thread) target);
+        if (thread == null || thread.process.jvm != caller.process.jvm) {
+            Memory.UNSAFE.unpark(target);
+            return;
+        }
+        thread.permit = true;
+        if (thread.state == SimulatedThread.State.PARKED) {
+            thread.wake();
+        }
+    }
+
+    @Intercept.Call("java.lang.Object.wait")
+    public static void await(Object lock) throws InterruptedException {
+        await(lock, 0, 0);
+    }
+
+    @Intercept.Call("java.lang.Object.wait")
+    public static void await(Object lock, long millis) throws InterruptedException {
+        await(lock, millis, 0);
+    }
+
+    @Intercept.Call("java.lang.Object.wait")
+    public static void await(Object lock, long millis, int nanos) throws InterruptedException {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null || millis < 0 || nanos < 0 || !Thread.holdsLock(lock)) {
+            lock.wait(millis, nanos);
+            return;
+        }
+        requireNoInterrupt(null);
+        thread.process.jvm.locks.await(
+                thread, lock, millis == 0 && nanos == 0 ? SimulatedThread.FOREVER : toNanos(millis, nanos));
+        if (!thread.notified) {
+            requireNoInterrupt(null);
+        }
+    }
+
+    @Intercept.Call("java.lang.Object.notify")
+    public static void signal(Object lock) {
+        lock.notify();
+        notifyWaiters(lock, false);
+    }
+
+    @Intercept.Call("java.lang.Object.notifyAll")
+    public static void signalAll(Object lock) {
+        lock.notifyAll();
+        notifyWaiters(lock, true);
+    }
+
+    private static void notifyWaiters(Object lock, boolean all) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.process.jvm.locks.notifyWaiters(thread.process.jvm, lock, all);
+        }
+    }
+
+    @Intercept.Call("java.lang.Thread.sleep")
+    public static void sleep(long millis) throws InterruptedException {
+        sleep(millis, 0);
+    }
+
+    /** An observer does not sleep. */
+    @Intercept.Call("java.lang.Thread.sleep")
+    public static void sleep(long millis, int nanos) throws InterruptedException {
+        Carrier carrier = Carrier.current();
+        if (carrier == null || millis < 0 || nanos < 0) {
+            Thread.sleep(millis, nanos);
+        } else if (carrier.running != null) {
+            requireNoInterrupt("sleep interrupted");
+            carrier.running.await(SimulatedThread.State.SLEEPING, toNanos(millis, nanos));
+            requireNoInterrupt("sleep interrupted");
+        }
+    }
+
+    @Intercept.Call("java.lang.Thread.sleep")
+    public static void sleep(Duration time) throws InterruptedException {
+        if (!time.isNegative()) {
+            sleep(time.toMillis(), time.toNanosPart() % 1_000_000);
+        }
+    }
+
+    /** The JDK's own loops end in a call of {@code park}, and differ between its versions. */
+    @Intercept.Call(value = {"java.lang.Thread.yield", "java.lang.Thread.onSpinWait"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void spin() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null) {
+            Thread.yield();
+        } else {
+            thread.spinning.poll(Spinning.YIELD);
+        }
+    }
+
+    private static long toNanos(long millis, int nanos) {
+        long sum = TimeUnit.MILLISECONDS.toNanos(millis) + nanos;
+        return sum < 0 ? SimulatedThread.FOREVER : sum;
+    }
+
+    private static void requireNoInterrupt(String message) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException(message);
+        }
+    }
+}

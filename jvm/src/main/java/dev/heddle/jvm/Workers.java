@@ -1,0 +1,84 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.Endpoint;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Supplier;
+
+/**
+ * The interchangeable threads of a pool. They have no real threads of their own: a worker borrows the engine's thread,
+ * and keeps it only while it is suspended.
+ */
+final class Workers {
+    private final SimulatedProcess process;
+    private final String name;
+    private final Deque<SimulatedThread> idle = new ArrayDeque<>();
+    private final Pool pool;
+    private int count;
+
+    /** Creates the threads that belong to no pool. */
+    Workers(SimulatedProcess process, String name) {
+        this(process, name, null);
+    }
+
+    Workers(SimulatedProcess process, String name, Pool pool) {
+        this.process = process;
+        this.name = name;
+        this.pool = pool;
+    }
+
+    /** Runs code on a worker, and reports an exception to the engine. */
+    void run(Endpoint owner, Runnable code) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null || carrier.jvm != process.jvm) {
+            process.jvm.observe(() -> {
+                run(owner, code);
+                return null;
+            });
+            return;
+        }
+        SimulatedThread worker = borrow(carrier, owner);
+        try {
+            code.run();
+        } catch (Throwable thrown) {
+            worker.uncaught(thrown);
+        } finally {
+            giveBack(worker);
+        }
+    }
+
+    <T> T call(Endpoint owner, Supplier<T> code) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null || carrier.jvm != process.jvm) {
+            return process.jvm.observe(() -> call(owner, code));
+        }
+        SimulatedThread worker = borrow(carrier, owner);
+        try {
+            return code.get();
+        } finally {
+            giveBack(worker);
+        }
+    }
+
+    private SimulatedThread borrow(Carrier carrier, Endpoint owner) {
+        SimulatedThread worker = idle.poll();
+        if (worker == null) {
+            count++;
+            worker = new SimulatedThread(process, pool == null && count == 1 ? name : name + "-" + count);
+            worker.pool = pool;
+        }
+        worker.mount(carrier, owner);
+        return worker;
+    }
+
+    private void giveBack(SimulatedThread worker) {
+        try {
+            if (worker.isOutermost()) {
+                process.jvm.runDeferred();
+            }
+        } finally {
+            worker.unmount();
+            idle.push(worker);
+        }
+    }
+}

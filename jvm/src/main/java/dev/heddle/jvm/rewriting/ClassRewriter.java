@@ -1,0 +1,160 @@
+package dev.heddle.jvm.rewriting;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Rewrites the classes under test, each as far as its {@link Scope} requires. Thread-safe. */
+public final class ClassRewriter implements Opcodes {
+    /** The number of instructions within which the handler of a {@code synchronized} block releases its lock. */
+    private static final int RELEASE_DISTANCE = 4;
+
+    private final Handlers handlers;
+    private final Classes classes;
+    private final CallSites callSites;
+    private final StaticFields statics;
+    private final PreemptionPoints points;
+
+    public ClassRewriter(Handlers handlers, Classes classes) {
+        this.handlers = handlers;
+        this.classes = classes;
+        callSites = new CallSites(handlers, classes, Code::call);
+        statics = new StaticFields(handlers, classes);
+        points = new PreemptionPoints(handlers, classes);
+    }
+
+    /**
+     * Returns the rewritten bytes of a class.
+     *
+     * @throws IllegalArgumentException if the bytes are not those of a class, or the class would become too large
+     */
+    public byte[] rewrite(byte[] bytes) {
+        try {
+            try {
+                return rewrite(bytes, true);
+            } catch (MethodTooLargeException | ClassTooLargeException e) {
+                return rewrite(bytes, false);
+            }
+        } catch (IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private byte[] rewrite(byte[] bytes, boolean withPoints) {
+        ClassNode type = new ClassNode();
+        new ClassReader(bytes).accept(type, 0);
+        if ((type.version & 0xFFFF) < V1_5) {
+            // Older classes cannot have classes as constants.
+            type.version = V1_5;
+        }
+        Scope scope = classes.scope(type.name);
+        boolean perProcess = statics.arePerProcess(type);
+        for (MethodNode method : type.methods) {
+            if (method.instructions.size() > 0) {
+                rewrite(type, method, withPoints && method != StaticFields.initializer(type) ? scope : Scope.RUNTIME);
+            }
+        }
+        MethodNode initializer = StaticFields.initializer(type);
+        if (perProcess) {
+            statics.rewrite(type);
+        } else if (initializer != null) {
+            Code.surround(type, initializer, call(Handlers.Fixed.BEGIN_INITIALIZER),
+                    () -> call(Handlers.Fixed.END_INITIALIZER));
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private void rewrite(ClassNode type, MethodNode method, Scope scope) {
+        boolean own = scope.compareTo(Scope.LIBRARY) >= 0;
+        if (own) {
+            skipHandlersAfterCrash(method);
+        }
+        if ((method.access & ACC_SYNCHRONIZED) != 0) {
+            synchronizeByBlock(type, method);
+        }
+        if (scope == Scope.APPLICATION) {
+            points.markPreemptions(type, method);
+        }
+        if (own) {
+            points.markPolls(method);
+        }
+        statics.guardAccesses(method);
+        callSites.rewrite(type, method);
+    }
+
+    /** Turns a synchronized method into a block, because no code can run before the JVM takes a method's lock. */
+    private static void synchronizeByBlock(ClassNode type, MethodNode method) {
+        method.access &= ~ACC_SYNCHRONIZED;
+        Supplier<AbstractInsnNode> lock = () -> Code.isStatic(method.access)
+                ? new LdcInsnNode(Type.getObjectType(type.name))
+                : new VarInsnNode(ALOAD, 0);
+        InsnList enter = Code.of(lock.get(), new InsnNode(MONITORENTER));
+        for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction instanceof LineNumberNode first) {
+                LabelNode start = new LabelNode();
+                enter.insert(Code.of(start, new LineNumberNode(first.line, start)));
+                break;
+            }
+        }
+        Code.surround(type, method, enter, () -> Code.of(lock.get(), new InsnNode(MONITOREXIT)));
+    }
+
+    /** Lets {@code catch} and {@code finally} blocks pass on the error that ends the code of a crashed node. */
+    private void skipHandlersAfterCrash(MethodNode method) {
+        Set<LabelNode> done = new HashSet<>();
+        for (TryCatchBlockNode block : List.copyOf(method.tryCatchBlocks)) {
+            if (!catchesErrors(block) || releasesLock(block.handler)) {
+                continue;
+            }
+            // javac lets a handler cover its own first instruction, where the error would be caught again.
+            int handler = method.instructions.indexOf(block.handler);
+            int start = method.instructions.indexOf(block.start);
+            if (start <= handler && handler < method.instructions.indexOf(block.end)) {
+                block.end = block.handler;
+                if (Code.instructionAt(block.start) == Code.instructionAt(block.handler)) {
+                    method.tryCatchBlocks.remove(block);
+                }
+            }
+            done.add(block.handler);
+        }
+        for (LabelNode handler : done) {
+            method.instructions.insertBefore(Code.instructionAt(handler),
+                    Code.of(new InsnNode(DUP), Code.call(handlers.get(Handlers.Fixed.CAUGHT))));
+        }
+    }
+
+    private static boolean catchesErrors(TryCatchBlockNode block) {
+        return block.type == null || block.type.matches("java/lang/(Throwable|Error|VirtualMachineError)");
+    }
+
+    private static boolean releasesLock(LabelNode handler) {
+        AbstractInsnNode next = Code.instructionAt(handler);
+        for (int i = 0; i < RELEASE_DISTANCE && next != null && next.getOpcode() != MONITOREXIT; i++) {
+            next = Code.instructionAt(next.getNext());
+        }
+        return next != null && next.getOpcode() == MONITOREXIT;
+    }
+
+    private InsnList call(Handlers.Fixed handler) {
+        return Code.of(Code.call(handlers.get(handler)));
+    }
+}

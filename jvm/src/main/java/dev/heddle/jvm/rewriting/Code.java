@@ -1,0 +1,128 @@
+package dev.heddle.jvm.rewriting;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Builds and inserts sequences of instructions. */
+final class Code implements Opcodes {
+    private static final Type OBJECT = Type.getType(Object.class);
+
+    private Code() {}
+
+    static InsnList of(AbstractInsnNode... instructions) {
+        InsnList list = new InsnList();
+        for (AbstractInsnNode instruction : instructions) {
+            list.add(instruction);
+        }
+        return list;
+    }
+
+    static MethodInsnNode call(Method method) {
+        return new MethodInsnNode(INVOKESTATIC, Type.getInternalName(method.getDeclaringClass()), method.getName(),
+                Type.getMethodDescriptor(method));
+    }
+
+    /** Returns the types of the receiver, if there is one, and of the arguments. */
+    static List<Type> values(String owner, String descriptor, boolean isStatic) {
+        List<Type> values = new ArrayList<>(Arrays.asList(Type.getArgumentTypes(descriptor)));
+        if (!isStatic) {
+            values.add(0, Type.getObjectType(owner));
+        }
+        return values;
+    }
+
+    /** Returns the cast that a handler's result needs to have the given type. */
+    static InsnList cast(Method handler, Type wanted) {
+        return handler.getReturnType() == Object.class && !wanted.equals(OBJECT)
+                ? of(new TypeInsnNode(CHECKCAST, wanted.getInternalName()))
+                : of();
+    }
+
+    /** Returns instructions that load values from consecutive local variables. */
+    static InsnList load(List<Type> values, int firstLocal) {
+        InsnList list = new InsnList();
+        int local = firstLocal;
+        for (Type value : values) {
+            list.add(new VarInsnNode(value.getOpcode(ILOAD), local));
+            local += value.getSize();
+        }
+        return list;
+    }
+
+    /**
+     * Returns instructions that leave the values on top of the stack unchanged, and run {@code use} with copies of the
+     * first of them.
+     */
+    static InsnList withCopies(MethodNode method, List<Type> values, int copies, InsnList use) {
+        InsnList list = new InsnList();
+        if (values.size() == 1 && values.get(0).getSize() == 1) {
+            list.add(new InsnNode(DUP));
+            list.add(use);
+            return list;
+        }
+        int local = method.maxLocals;
+        for (Type value : values) {
+            list.insert(new VarInsnNode(value.getOpcode(ISTORE), local));
+            local += value.getSize();
+        }
+        list.add(load(values.subList(0, copies), method.maxLocals));
+        list.add(use);
+        list.add(load(values, method.maxLocals));
+        return list;
+    }
+
+    /** Surrounds a method's body with instructions, like {@code before; try { body } finally { after }}. */
+    static void surround(ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after) {
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            if (instruction.getOpcode() >= IRETURN && instruction.getOpcode() <= RETURN) {
+                method.instructions.insertBefore(instruction, after.get());
+            }
+        }
+        LabelNode start = new LabelNode();
+        LabelNode handler = new LabelNode();
+        before.add(start);
+        method.instructions.insert(before);
+        method.instructions.add(handler);
+        if (hasFrames(type)) {
+            Object[] locals = isStatic(method.access) ? new Object[0] : new Object[] {type.name};
+            method.instructions.add(
+                    new FrameNode(F_FULL, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
+        }
+        method.instructions.add(after.get());
+        method.instructions.add(new InsnNode(ATHROW));
+        method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
+    }
+
+    static boolean hasFrames(ClassNode type) {
+        return (type.version & 0xFFFF) >= V1_6;
+    }
+
+    static boolean isStatic(int access) {
+        return (access & ACC_STATIC) != 0;
+    }
+
+    /** Returns the first real instruction at or after a label. */
+    static AbstractInsnNode instructionAt(AbstractInsnNode label) {
+        AbstractInsnNode next = label;
+        while (next != null && next.getOpcode() < 0) {
+            next = next.getNext();
+        }
+        return next;
+    }
+}

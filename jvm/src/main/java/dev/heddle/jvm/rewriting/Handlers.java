@@ -1,0 +1,64 @@
+package dev.heddle.jvm.rewriting;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The methods that rewritten code calls. */
+public final class Handlers {
+    /** The methods that rewritten code calls without an {@link Intercept} annotation, by their names. */
+    enum Fixed {
+        IS_SIMULATED("isSimulated"),
+        ENTER_MONITOR("enterMonitor"),
+        USE_STATICS("useStatics"),
+        BEGIN_INITIALIZER("beginInitializer"),
+        END_INITIALIZER("endInitializer"),
+        CAUGHT("caught"),
+        POLL("poll"),
+        OPERATION("operation"),
+        ACCESS("access");
+
+        private final String method;
+
+        Fixed(String method) {
+            this.method = method;
+        }
+    }
+
+    private final Map<Fixed, Method> fixed = new EnumMap<>(Fixed.class);
+    private final List<Interception> all = new ArrayList<>();
+    private final Map<String, List<Interception>> byName = new HashMap<>();
+
+    /**
+     * @param instructions the class that has the methods of {@link Fixed}
+     * @param intercepting the classes whose methods have annotations of {@link Intercept}
+     */
+    public Handlers(Class<?> instructions, List<Class<?>> intercepting) {
+        for (Fixed one : Fixed.values()) {
+            fixed.put(one, Interception.method(instructions, one.method));
+        }
+        for (Class<?> type : intercepting) {
+            all.addAll(Interception.declaredBy(type, fixed.get(Fixed.IS_SIMULATED)));
+        }
+        for (Interception one : all) {
+            byName.putIfAbsent(one.name(), new ArrayList<>());
+            byName.get(one.name()).add(one);
+        }
+    }
+
+    Method get(Fixed one) {
+        return fixed.get(one);
+    }
+
+    List<Interception> all() {
+        return all;
+    }
+
+    /** Returns the interceptions of members with this name. */
+    List<Interception> named(String name) {
+        return byName.getOrDefault(name, List.of());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.heddle.jvm.rewriting;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+/**
+ * Annotations that make a public static method intercept a member of the JDK. This is the only description of an
+ * interception.
+ *
+ * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between JDKs, the names are separated
+ * by {@code |}. A name that ends with {@code ?} does not exist in every JDK. The intercepting method takes the
+ * receiver, if there is one, and then the arguments. It may declare any reference type as {@code Object}.
+ */
+public final class Intercept {
+    private Intercept() {}
+
+    /** The classes in which calls are intercepted. */
+    public enum Callers { ALL, JDK, CODE_UNDER_TEST }
+
+    /** Replaces calls and method references. The method runs on every thread, and may make the original call. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Call {
+        String[] value();
+
+        Callers by() default Callers.ALL;
+    }
+
+    /** Runs before each call, on every thread. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface BeforeCall {
+        String[] value();
+
+        Callers by() default Callers.ALL;
+    }
+
+    /** Replaces the body of a method. The intercepting method may leave out the last parameters. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Body {
+        String[] value();
+
+        /**
+         * The name of a public static method of the same class that returns false if the original body has to run. By
+         * default, the body is replaced on all threads of a simulation.
+         */
+        String when() default "";
+    }
+
+    /** Runs before the body of a method, on every thread. The intercepting method may leave out the last parameters. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface BeforeBody {
+        String[] value();
+    }
+
+    /** Replaces the value that the JDK reads from a static field. The method gets the real value, on every thread. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Read {
+        String[] value();
+    }
+}

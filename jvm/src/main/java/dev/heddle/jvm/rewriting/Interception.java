@@ -1,0 +1,88 @@
+package dev.heddle.jvm.rewriting;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import org.objectweb.asm.Type;
+
+/**
+ * One member of the JDK that is intercepted, as an annotation of {@link Intercept} describes it.
+ *
+ * @param owner the name of the member's class, with slashes
+ * @param guard the method that decides if a body is replaced, or null
+ * @param required the declaration that must match in every JDK, or null
+ */
+record Interception(
+        Kind kind, String owner, String name, Method handler, Method guard, Intercept.Callers callers,
+        String required) {
+    enum Kind { CALL, BEFORE_CALL, BODY, BEFORE_BODY, READ }
+
+    /**
+     * Returns the interceptions that the methods of a class declare.
+     *
+     * @param defaultGuard the guard of a replaced body that names none
+     */
+    static List<Interception> declaredBy(Class<?> type, Method defaultGuard) {
+        List<Interception> found = new ArrayList<>();
+        for (Method method : type.getDeclaredMethods()) {
+            for (Annotation annotation : method.getAnnotations()) {
+                if (annotation instanceof Intercept.Call call) {
+                    add(found, Kind.CALL, call.value(), method, null, call.by());
+                } else if (annotation instanceof Intercept.BeforeCall call) {
+                    add(found, Kind.BEFORE_CALL, call.value(), method, null, call.by());
+                } else if (annotation instanceof Intercept.Body body) {
+                    Method guard = body.when().isEmpty() ? defaultGuard : method(type, body.when());
+                    add(found, Kind.BODY, body.value(), method, guard, Intercept.Callers.JDK);
+                } else if (annotation instanceof Intercept.BeforeBody body) {
+                    add(found, Kind.BEFORE_BODY, body.value(), method, null, Intercept.Callers.JDK);
+                } else if (annotation instanceof Intercept.Read read) {
+                    add(found, Kind.READ, read.value(), method, null, Intercept.Callers.JDK);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static void add(
+            List<Interception> found, Kind kind, String[] members, Method handler, Method guard,
+            Intercept.Callers callers) {
+        for (String member : members) {
+            String required = callers == Intercept.Callers.JDK && !member.endsWith("?") ? member : null;
+            for (String name : member.replace("?", "").split("\\|")) {
+                int dot = name.lastIndexOf('.');
+                found.add(new Interception(kind, name.substring(0, dot).replace('.', '/'), name.substring(dot + 1),
+                        handler, guard, callers, required));
+            }
+        }
+    }
+
+    /** Returns the only method of a class that has this name. */
+    static Method method(Class<?> type, String name) {
+        for (Method method : type.getDeclaredMethods()) {
+            if (method.getName().equals(name)) {
+                return method;
+            }
+        }
+        throw new IllegalArgumentException(type.getName() + " has no method " + name);
+    }
+
+    /** Returns true if the handler accepts these values, which are a receiver and arguments. */
+    boolean accepts(List<Type> values) {
+        Class<?>[] parameters = handler.getParameterTypes();
+        boolean fits = kind == Kind.BODY || kind == Kind.BEFORE_BODY
+                ? parameters.length <= values.size()
+                : parameters.length == values.size();
+        for (int i = 0; fits && i < parameters.length; i++) {
+            fits = parameters[i] == Object.class
+                    ? values.get(i).getSort() >= Type.ARRAY
+                    : Type.getType(parameters[i]).equals(values.get(i)) || i == 0 && isReceiver(parameters[0]);
+        }
+        return fits;
+    }
+
+    /** Returns true for the member's class. A call may name one of its subclasses. */
+    private boolean isReceiver(Class<?> parameter) {
+        return Type.getInternalName(parameter).equals(owner);
+    }
+}

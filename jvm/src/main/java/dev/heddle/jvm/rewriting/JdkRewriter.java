@@ -1,0 +1,192 @@
+package dev.heddle.jvm.rewriting;
+
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.reflect.Method;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
+public final class JdkRewriter implements ClassFileTransformer, Opcodes {
+    /** The packages in which calls and locks are intercepted. */
+    private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks");
+    /** More classes in which they are intercepted, with their nested classes. These read clocks or hash objects. */
+    private static final Set<String> CALLERS = Set.of(
+            "java/lang/Enum", "java/lang/Object", "java/lang/Thread", "java/time/Clock", "java/util/AbstractList",
+            "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays", "java/util/Calendar",
+            "java/util/Collections", "java/util/Date", "java/util/GregorianCalendar", "java/util/HashMap",
+            "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/ImmutableCollections", "java/util/Objects",
+            "java/util/Random", "java/util/Timer", "java/util/TimerTask", "java/util/TimerThread",
+            "java/util/WeakHashMap", "sun/util/locale/provider/CalendarProviderImpl");
+
+    private final Handlers handlers;
+    private final CallSites callSites;
+    /** The classes that declare an intercepted method or field. */
+    private final Set<String> owners = new HashSet<>();
+    private volatile Throwable failure;
+
+    private JdkRewriter(Handlers handlers) {
+        this.handlers = handlers;
+        callSites = new CallSites(handlers, null, Forwarding::callThroughBridge);
+        for (Interception one : handlers.all()) {
+            if (one.callers() == Intercept.Callers.JDK && one.kind() != Interception.Kind.CALL) {
+                owners.add(one.owner());
+            }
+        }
+    }
+
+    /**
+     * Rewrites the classes that are loaded, and those that will be.
+     *
+     * @throws IllegalStateException if an intercepted member does not exist in this JDK
+     */
+    public static void install(Instrumentation jvm, Handlers handlers) {
+        Set<Method> called = new HashSet<>(List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR)));
+        for (Interception one : handlers.all()) {
+            called.add(one.handler());
+            called.add(one.guard() == null ? one.handler() : one.guard());
+        }
+        try {
+            if (Forwarding.connectBridge(called)) {
+                new JdkRewriter(handlers).rewriteLoadedClasses(jvm);
+            }
+        } catch (ReflectiveOperationException | UnmodifiableClassException e) {
+            throw new IllegalStateException("cannot rewrite the classes of this JDK: " + e, e);
+        }
+    }
+
+    private void rewriteLoadedClasses(Instrumentation jvm) throws UnmodifiableClassException {
+        for (String owner : owners) {
+            load(owner);
+        }
+        List<Class<?>> loaded = new ArrayList<>();
+        for (Class<?> type : jvm.getAllLoadedClasses()) {
+            if (isRewritten(type.getClassLoader(), Type.getInternalName(type)) && jvm.isModifiableClass(type)) {
+                loaded.add(type);
+            }
+        }
+        jvm.addTransformer(this, true);
+        jvm.retransformClasses(loaded.toArray(new Class<?>[0]));
+        if (failure != null) {
+            throw new IllegalStateException("cannot rewrite the classes of this JDK: " + failure, failure);
+        }
+        for (Interception one : handlers.all()) {
+            if (one.required() != null && !callSites.matched().contains(one.required())) {
+                throw new IllegalStateException("Heddle does not fit Java " + Runtime.version() + ", which has no "
+                        + one.required() + "; use an older JDK, from 17 on");
+            }
+        }
+    }
+
+    /** Loads a class of the JDK, if this version has it, so that a missing member is noticed at once. */
+    private static void load(String name) {
+        try {
+            Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
+        } catch (ClassNotFoundException absent) {
+            // A required member of the class is reported as missing.
+        }
+    }
+
+    private boolean isRewritten(ClassLoader loader, String name) {
+        return (loader == null || loader == ClassLoader.getPlatformClassLoader())
+                && (owners.contains(name) || isCaller(name));
+    }
+
+    private static boolean isCaller(String name) {
+        int nested = name.indexOf('$');
+        return CALLERS.contains(nested < 0 ? name : name.substring(0, nested))
+                || PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
+    }
+
+    @Override
+    public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
+        try {
+            return name != null && isRewritten(loader, name) ? rewrite(bytes) : null;
+        } catch (RuntimeException | Error e) {
+            // The JVM would ignore it.
+            failure = e;
+            return null;
+        }
+    }
+
+    private byte[] rewrite(byte[] bytes) {
+        ClassReader reader = new ClassReader(bytes);
+        ClassNode type = new ClassNode();
+        reader.accept(type, 0);
+        boolean caller = isCaller(type.name);
+        for (MethodNode method : type.methods) {
+            // An initializer runs once, so it must not keep anything that belongs to one process.
+            if (method.instructions.size() > 0 && !method.name.equals("<clinit>")) {
+                if (caller) {
+                    callSites.rewrite(type, method);
+                }
+                replaceReads(method);
+                interceptBody(type, method);
+            }
+        }
+        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private void replaceReads(MethodNode method) {
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            if (instruction.getOpcode() == GETSTATIC && instruction instanceof FieldInsnNode field) {
+                for (Interception one : handlers.named(field.name)) {
+                    if (one.kind() == Interception.Kind.READ && one.owner().equals(field.owner)) {
+                        InsnList code = Code.cast(one.handler(), Type.getType(field.desc));
+                        code.insert(Forwarding.callThroughBridge(one.handler()));
+                        method.instructions.insert(instruction, code);
+                        callSites.matches(one);
+                    }
+                }
+            }
+        }
+    }
+
+    private void interceptBody(ClassNode type, MethodNode method) {
+        for (Interception one : handlers.named(method.name)) {
+            boolean replaces = one.kind() == Interception.Kind.BODY;
+            List<Type> values = Code.values(type.name, method.desc, Code.isStatic(method.access));
+            if ((replaces || one.kind() == Interception.Kind.BEFORE_BODY) && one.owner().equals(type.name)
+                    && one.accepts(values)) {
+                InsnList code = call(one.handler(), values);
+                if (replaces) {
+                    Type result = Type.getReturnType(method.desc);
+                    LabelNode original = new LabelNode();
+                    code.insert(new JumpInsnNode(IFEQ, original));
+                    code.insert(call(one.guard(), values));
+                    code.add(Code.cast(one.handler(), result));
+                    // The original body may begin with a frame of its own, which needs another offset.
+                    code.add(Code.of(new InsnNode(result.getOpcode(IRETURN)), original,
+                            new FrameNode(F_SAME, 0, null, 0, null), new InsnNode(NOP)));
+                }
+                method.instructions.insert(code);
+                callSites.matches(one);
+            }
+        }
+    }
+
+    private static InsnList call(Method handler, List<Type> values) {
+        InsnList code = Code.load(values.subList(0, handler.getParameterCount()), 0);
+        code.add(Forwarding.callThroughBridge(handler));
+        return code;
+    }
+}

@@ -1,0 +1,125 @@
+package dev.heddle.jvm.rewriting;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Marks the places at which a method can be preempted, and the places at which it may be waiting in a loop. */
+final class PreemptionPoints implements Opcodes {
+    private static final List<String> CONCURRENT =
+            List.of("java/util/concurrent/", "scala/concurrent/", "scala/collection/concurrent/");
+    /** Classes in these packages that only describe a time. */
+    private static final List<String> VALUES = List.of("java/util/concurrent/TimeUnit", "scala/concurrent/duration/");
+    private static final Pattern COLLECTION = Pattern.compile(
+            "java/util/\\w*(Map|Set|List|Queue|Deque|Collection)|scala/collection/mutable/.*");
+    private static final Set<String> POLLED =
+            Set.of("java/util/Queue", "java/util/Deque", "java/util/Map", "java/lang/Thread");
+
+    private final Handlers handlers;
+    private final Classes classes;
+
+    PreemptionPoints(Handlers handlers, Classes classes) {
+        this.handlers = handlers;
+        this.classes = classes;
+    }
+
+    /** Marks the operations by which a loop can notice that another thread has done something. */
+    void markPolls(MethodNode method) {
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            if (isPoll(instruction)) {
+                method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.POLL)));
+            }
+        }
+    }
+
+    private boolean isPoll(AbstractInsnNode instruction) {
+        if (instruction.getOpcode() == GETFIELD || instruction.getOpcode() == GETSTATIC) {
+            Classes.Declared field = classes.field((FieldInsnNode) instruction);
+            return field != null && field.is(ACC_VOLATILE);
+        }
+        return instruction instanceof MethodInsnNode call && isVirtual(call)
+                && (isConcurrent(call.owner) || POLLED.contains(call.owner));
+    }
+
+    /** Marks locks, sends, operations of concurrent classes, and accesses to fields and collections. */
+    void markPreemptions(ClassNode type, MethodNode method) {
+        String file = type.sourceFile != null ? type.sourceFile : type.name.substring(type.name.lastIndexOf('/') + 1);
+        String place = file.replace(' ', '_') + ":0";
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            if (instruction instanceof LineNumberNode line) {
+                place = file.replace(' ', '_') + ":" + line.line;
+            } else if (instruction instanceof FieldInsnNode field) {
+                method.instructions.insertBefore(instruction, before(method, field, place));
+            } else if (instruction instanceof MethodInsnNode call && !call.name.equals("<init>")) {
+                method.instructions.insertBefore(instruction, before(method, call, place));
+            } else if (instruction.getOpcode() == MONITORENTER) {
+                method.instructions.insertBefore(instruction, operation(true, place));
+            }
+        }
+    }
+
+    private InsnList before(MethodNode method, FieldInsnNode instruction, String place) {
+        Classes.Declared field = classes.field(instruction);
+        // A constructor must not pass on its object before it has called the constructor of the superclass.
+        if (field == null || field.is(ACC_FINAL | ACC_SYNTHETIC) || method.name.equals("<init>")
+                || instruction.name.equals("MODULE$")) {
+            return Code.of();
+        }
+        InsnList access = access(field.type().name + "." + instruction.name, place);
+        Type owner = Type.getObjectType(instruction.owner);
+        return switch (instruction.getOpcode()) {
+            case GETFIELD -> Code.withCopies(method, List.of(owner), 1, access);
+            case PUTFIELD -> Code.withCopies(method, List.of(owner, Type.getType(instruction.desc)), 1, access);
+            default -> {
+                access.insert(new InsnNode(ACONST_NULL));
+                yield access;
+            }
+        };
+    }
+
+    private InsnList before(MethodNode method, MethodInsnNode call, String place) {
+        if (call.owner.startsWith("[")) {
+            return Code.of();
+        } else if (isConcurrent(call.owner)) {
+            return operation(true, place);
+        }
+        Scope scope = classes.scope(call.owner);
+        if (scope == Scope.FRAMEWORK) {
+            // A send returns nothing. A method without parameters that returns something is a getter.
+            boolean command = call.desc.endsWith(")V");
+            return command || !call.desc.startsWith("()") ? operation(command, place) : Code.of();
+        } else if (isVirtual(call) && (scope == Scope.LIBRARY || COLLECTION.matcher(call.owner).matches())) {
+            return Code.withCopies(method, Code.values(call.owner, call.desc, false), 1, access(call.owner, place));
+        }
+        return Code.of();
+    }
+
+    private InsnList operation(boolean shared, String place) {
+        return Code.of(new InsnNode(shared ? ICONST_1 : ICONST_0), new LdcInsnNode(place),
+                Code.call(handlers.get(Handlers.Fixed.OPERATION)));
+    }
+
+    private InsnList access(String variable, String place) {
+        return Code.of(
+                new LdcInsnNode(variable), new LdcInsnNode(place), Code.call(handlers.get(Handlers.Fixed.ACCESS)));
+    }
+
+    private static boolean isVirtual(MethodInsnNode call) {
+        return call.getOpcode() == INVOKEVIRTUAL || call.getOpcode() == INVOKEINTERFACE;
+    }
+
+    private static boolean isConcurrent(String owner) {
+        return CONCURRENT.stream().anyMatch(owner::startsWith) && VALUES.stream().noneMatch(owner::startsWith);
+    }
+}

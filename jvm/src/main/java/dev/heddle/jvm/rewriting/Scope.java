@@ -1,0 +1,15 @@
+package dev.heddle.jvm.rewriting;
+
+/** The kinds of class under test. Each kind is rewritten more than the kind before it. */
+public enum Scope {
+    /** The JDK. Only calls and locks are intercepted. */
+    JDK,
+    /** The runtime of a language, or a tool. It is initialized once, and all processes share its static fields. */
+    RUNTIME,
+    /** The actor library. It is treated like a runtime, but the application can be preempted before it calls it. */
+    FRAMEWORK,
+    /** A library of the application. Each process has its own static fields, and no code runs after a crash. */
+    LIBRARY,
+    /** The application itself, which can be preempted. */
+    APPLICATION
+}
