@@ -111,18 +111,6 @@
               </artifactItems>
             </configuration>
           </execution>
-          <!-- Akka Cluster, which is packed into the one jar. -->
-          <execution>
-            <id>cluster</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/cluster</outputDirectory>
-              <includeArtifactIds>agrona,akka-actor_${scala.binary.version},akka-actor-typed_${scala.binary.version},akka-cluster_${scala.binary.version},akka-cluster-tools_${scala.binary.version},akka-cluster-typed_${scala.binary.version},akka-coordination_${scala.binary.version},akka-distributed-data_${scala.binary.version},akka-protobuf-v3_${scala.binary.version},akka-remote_${scala.binary.version},akka-slf4j_${scala.binary.version},akka-stream_${scala.binary.version},config,reactive-streams,scala-java8-compat_${scala.binary.version},scala-library,ssl-config-core_${scala.binary.version}</includeArtifactIds>
-            </configuration>
-          </execution>
           <!-- The newest, with typed actors, for tests that run in a process of their own. -->
           <execution>
             <id>newest-akka</id>
@@ -218,7 +206,7 @@
                   </includes>
                 </source>
               </sources>
-              <!-- Nothing is woven here, so that no advice matches; the weaving module says "error". -->
+              <!-- Nothing is woven here, so no advice matches. -->
               <Xlint>ignore</Xlint>
               <!-- The list of aspects that dev.heddle.loading weaves with. -->
               <outxmlfile>META-INF/heddle/aspects.xml</outxmlfile>

@@ -17,5 +17,9 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-cli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-actor_${scala.binary.version}</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -12,8 +12,8 @@
   <name>Heddle: command line and distribution</name>
 
   <properties>
-    <!-- Our own folders whose classes are woven, or weave: relative to the root. -->
-    <heddle.woven.from>aspects/target/classes/** raft-target/target/classes/** examples/*/target/classes/**</heddle.woven.from>
+    <!-- The folder with the jars that are nested in heddle.jar; see BundledJars. -->
+    <bundled>${project.build.directory}/bundled</bundled>
   </properties>
 
   <dependencies>
@@ -23,11 +23,11 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-raft-target</artifactId>
+      <artifactId>heddle-invariants</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-invariants</artifactId>
+      <artifactId>heddle-loading</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
@@ -39,18 +39,6 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-example-philosophers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-example-failure-detector</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-example-failure-models</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
       <artifactId>heddle-report</artifactId>
     </dependency>
     <dependency>
@@ -58,24 +46,74 @@
       <artifactId>heddle-debugger</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.typesafe</groupId>
+      <artifactId>config</artifactId>
+      <version>1.4.2</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-reader</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+    </dependency>
+    <!-- The following are parts of heddle.jar that users of this artifact, such as the Maven plugin, do not get.
+         The unwoven classes of Akka let people compile a scenario with "javac -cp heddle.jar"; they never run. -->
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-actor_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
+      <version>${akka.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-example-philosophers</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-example-failure-detector</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-example-failure-models</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-example-raft</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-example-pingpong</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-example-failover</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-example-two-phase-commit</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-example-reliable-broadcast</artifactId>
+      <scope>provided</scope>
     </dependency>
     <!-- Built before this module, which packs its classes into a folder of the one jar. -->
     <dependency>
@@ -90,22 +128,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-reader</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -126,108 +148,35 @@
         <configuration>
           <!-- Most of these tests use one core, and no other module is left to be built beside them. -->
           <forkCount>2</forkCount>
+          <additionalClasspathElements>
+            <additionalClasspathElement>${bundled}.jar</additionalClasspathElement>
+          </additionalClasspathElements>
         </configuration>
       </plugin>
       <plugin>
-        <!-- The classes of Scala's library that read a clock or make a generator; see Scope.aj. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>
         <executions>
           <execution>
-            <id>scala-sources</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>scala-library</includeArtifactIds>
-              <includes>scala/compat/Platform$.class,scala/concurrent/ExecutionContext$.class,scala/concurrent/ExecutionContext$Implicits$.class,scala/concurrent/duration/Deadline.class,scala/concurrent/duration/Deadline$.class,scala/concurrent/impl/FutureConvertersImpl$CF.class,scala/math/package$.class,scala/util/Random.class</includes>
-              <outputDirectory>${project.build.directory}/scala</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- target/classes holds this module's classes, compiled by javac, and the woven ones of Akka, the
-           Raft and the examples. They are woven anew from the originals or not at all, never twice. -->
-      <plugin>
-        <groupId>dev.aspectj</groupId>
-        <artifactId>aspectj-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>weave</id>
+            <id>akka</id>
             <phase>process-classes</phase>
             <goals>
-              <goal>compile</goal>
+              <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <skip>${heddle.weaving.upToDate}</skip>
-              <forceAjcCompile>true</forceAjcCompile>
-              <complianceLevel>${maven.compiler.release}</complianceLevel>
-              <sources/>
-              <!-- Advice that matches nothing is a misspelt pointcut, and breaks the build. -->
-              <Xlint>error</Xlint>
-              <XnotReweavable>true</XnotReweavable>
-              <!-- By default ajc holds types by weak references: a garbage collection at the wrong moment makes
-                   it forget which types it may weave ("not exposed to the weaver"). -->
-              <Xset>
-                <useWeakTypeRefs>false</useWeakTypeRefs>
-              </Xset>
-              <argumentFileDirectory>${project.build.directory}</argumentFileDirectory>
-              <aspectLibraries>
-                <aspectLibrary>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-aspects</artifactId>
-                </aspectLibrary>
-              </aspectLibraries>
-              <weaveDirectories>
-                <weaveDirectory>${project.build.directory}/scala</weaveDirectory>
-              </weaveDirectories>
-              <weaveDependencies>
-                <weaveDependency>
-                  <groupId>com.typesafe.akka</groupId>
-                  <artifactId>akka-actor_${scala.binary.version}</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>org.scala-lang.modules</groupId>
-                  <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-raft-target</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-philosophers</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-failure-detector</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-failure-models</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-raft</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-pingpong</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-failover</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-two-phase-commit</artifactId>
-                </weaveDependency>
-                <weaveDependency>
-                  <groupId>dev.heddle</groupId>
-                  <artifactId>heddle-example-reliable-broadcast</artifactId>
-                </weaveDependency>
-              </weaveDependencies>
+              <outputDirectory>${bundled}/akka</outputDirectory>
+              <includeArtifactIds>akka-actor_${scala.binary.version},config,scala-java8-compat_${scala.binary.version},scala-library</includeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>cluster</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${bundled}/cluster</outputDirectory>
+              <includeArtifactIds>agrona,akka-actor-typed_${scala.binary.version},akka-cluster_${scala.binary.version},akka-cluster-tools_${scala.binary.version},akka-cluster-typed_${scala.binary.version},akka-coordination_${scala.binary.version},akka-distributed-data_${scala.binary.version},akka-protobuf-v3_${scala.binary.version},akka-remote_${scala.binary.version},akka-slf4j_${scala.binary.version},akka-stream_${scala.binary.version},reactive-streams,ssl-config-core_${scala.binary.version}</includeArtifactIds>
             </configuration>
           </execution>
         </executions>
@@ -245,6 +194,9 @@
               <skip>${heddle.jar.upToDate}</skip>
               <outputFile>${project.build.directory}/shaded.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <extraJars>
+                <extraJar>${bundled}.jar</extraJar>
+              </extraJars>
               <artifactSet>
                 <excludes>
                   <!-- aspectjweaver contains it. -->
@@ -252,95 +204,6 @@
                 </excludes>
               </artifactSet>
               <filters>
-                <!-- Their classes come woven from this module, their resources from themselves. -->
-                <filter>
-                  <artifact>com.typesafe.akka:akka-actor_${scala.binary.version}</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>org.scala-lang:scala-library</artifact>
-                  <excludes>
-                    <exclude>scala/compat/Platform$.class</exclude>
-                    <exclude>scala/concurrent/ExecutionContext$.class</exclude>
-                    <exclude>scala/concurrent/ExecutionContext$Implicits$.class</exclude>
-                    <exclude>scala/concurrent/duration/Deadline.class</exclude>
-                    <exclude>scala/concurrent/duration/Deadline$.class</exclude>
-                    <exclude>scala/concurrent/impl/FutureConvertersImpl$CF.class</exclude>
-                    <exclude>scala/math/package$.class</exclude>
-                    <exclude>scala/util/Random.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>org.scala-lang.modules:scala-java8-compat_${scala.binary.version}</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-raft-target</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-philosophers</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-failure-detector</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-failure-models</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-raft</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-pingpong</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-failover</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-two-phase-commit</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>dev.heddle:heddle-example-reliable-broadcast</artifact>
-                  <excludes>
-                    <exclude>**/*.class</exclude>
-                  </excludes>
-                </filter>
-                <!-- What ajc copied from them. -->
-                <filter>
-                  <artifact>dev.heddle:heddle-cli</artifact>
-                  <excludes>
-                    <exclude>*.conf</exclude>
-                    <exclude>*.properties</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
                 <filter>
                   <artifact>org.scala-lang:scala-library</artifact>
                   <excludes>
@@ -366,12 +229,6 @@
                 </filter>
               </filters>
               <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>reference.conf</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>version.conf</resource>
-                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.heddle.cli.Main</mainClass>
@@ -385,76 +242,52 @@
           </execution>
         </executions>
       </plugin>
-      <!-- After the shade plugin, as both do something in the phase "package". -->
+      <!-- After the plugins above, with which it shares the phases "process-classes" and "package". -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
           <execution>
-            <id>is-weaving-up-to-date</id>
+            <id>remove-old-jars</id>
             <phase>compile</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
-                <uptodate property="heddle.weaving.upToDate" targetfile="${project.build.directory}/weaving.stamp">
-                  <srcresources>
-                    <fileset dir="${project.basedir}/.." includes="pom.xml cli/pom.xml ${heddle.woven.from}"/>
-                    <!-- A folder is newer when a file was removed from it. -->
-                    <dirset dir="${project.basedir}/.." includes="${heddle.woven.from}"/>
-                  </srcresources>
-                </uptodate>
-                <property name="heddle.weaving.upToDate" value="false"/>
+                <delete dir="${bundled}" quiet="true"/>
+                <delete file="${bundled}.jar" quiet="true"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <id>remove-old-weaving</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${heddle.weaving.upToDate}</skip>
-              <target>
-                <delete>
-                  <fileset dir="${project.build.outputDirectory}" includes="**/*.class" excludes="dev/heddle/cli/** META-INF/**"/>
-                </delete>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The adapter for Pekko, which dev.heddle.loading finds there. -->
-            <id>pekko</id>
+            <id>bundle</id>
             <phase>process-classes</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
+                <!-- The adapter for Pekko, which dev.heddle.loading finds there. -->
                 <sync todir="${project.build.outputDirectory}/META-INF/heddle/pekko">
-                  <fileset dir="${project.basedir}/../aspects-pekko/target/classes"
-                      includes="dev/heddle/akka/** dev/heddle/api/** dev/heddle/aspects/**"/>
+                  <fileset dir="${project.basedir}/../aspects-pekko/target/classes" includes="dev/heddle/**"/>
                 </sync>
-                <!-- Akka Cluster for the target "cluster". -->
-                <sync todir="${project.build.outputDirectory}/META-INF/heddle/cluster">
-                  <fileset dir="${project.basedir}/../aspects/target/cluster"/>
-                </sync>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>stamp-weaving</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${heddle.weaving.upToDate}</skip>
-              <target>
-                <touch file="${project.build.directory}/weaving.stamp"/>
+                <mkdir dir="${bundled}/examples"/>
+                <zip destfile="${bundled}/examples/heddle-examples.jar" duplicate="preserve"
+                    modificationtime="${project.build.outputTimestamp}">
+                  <fileset dir="${project.basedir}/../raft-target/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/raft/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/dining-philosophers/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/failover/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/failure-detector/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/failure-models/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/pingpong/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/reliable-broadcast/target/classes"/>
+                  <fileset dir="${project.basedir}/../examples/two-phase-commit/target/classes"/>
+                </zip>
+                <zip destfile="${bundled}.jar" compress="false" modificationtime="${project.build.outputTimestamp}">
+                  <zipfileset dir="${bundled}" prefix="META-INF/heddle/jars"/>
+                </zip>
               </target>
             </configuration>
           </execution>

@@ -21,6 +21,10 @@
       <artifactId>heddle-invariants</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-runner</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor_${scala.binary.version}</artifactId>
     </dependency>

@@ -79,13 +79,6 @@ class TargetClassPathTest {
     }
 
     @Test
-    void refusesToRunOnAnAkkaThatIsNotWoven() {
-        LoadingException refusal = assertThrows(LoadingException.class, () -> TestClassPath.open(List.of()));
-
-        assertTrue(refusal.getMessage().contains("is not woven"), refusal.getMessage());
-    }
-
-    @Test
     void cannotBeUsedAfterClose() {
         TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(TestClassPath.newestAkka()));
         opened.close();

@@ -2,7 +2,6 @@ package dev.heddle.benchmarks;
 
 import dev.heddle.benchmarks.ExecutionProbe.Unit;
 import dev.heddle.cli.targets.Catalog;
-import dev.heddle.examples.raft.RaftScenario;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
@@ -12,6 +11,8 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.TargetSource;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -41,7 +42,7 @@ enum Throughput {
             case PLAIN -> new PlainRing(NODES);
             // Long executions make the cost of starting the ring negligible.
             case CONTROLLED -> new ExecutionProbe(
-                    target(RingScenario.class), options.withMaxDeliveries(10_000), Unit.DELIVERIES);
+                    target(ScenarioSource.of(RingScenario.class)), options.withMaxDeliveries(10_000), Unit.DELIVERIES);
             case RAFT -> new ExecutionProbe(raft(), options, Unit.DELIVERIES);
             case SIMULATED -> new ExecutionProbe(raft(), options.withTiming(Timing.SIMULATED), Unit.EVENTS);
             case EXECUTIONS -> new ExecutionProbe(raft(), options.withMaxDeliveries(200), Unit.EXECUTIONS);
@@ -70,10 +71,10 @@ enum Throughput {
     }
 
     static Target raft() {
-        return target(RaftScenario.class);
+        return target(Catalog.ofDistribution().open("raft", List.of()));
     }
 
-    private static Target target(Class<?> scenario) {
-        return Catalog.scenario(scenario).create(NODES, NetworkKind.FIFO, List.of(), new TreeMap<>());
+    private static Target target(TargetSource source) {
+        return source.factory().create(NODES, NetworkKind.FIFO, List.of(), new TreeMap<>());
     }
 }

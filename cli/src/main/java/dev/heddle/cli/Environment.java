@@ -33,7 +33,7 @@ record Environment(
         Interrupts interrupts) {
     /** Finds and configures a target. */
     ResolvedTarget open(Header header, ClassPathOption classPath) {
-        List<Path> paths = classPath.pathsFor(header.target(), catalog.names());
+        List<Path> paths = classPath.paths();
         List<String> list = new ArrayList<>(List.of("list", header.target()));
         list.addAll(classPath.arguments());
         String help = "; " + Launch.commandLine(list) + " shows them";

@@ -84,7 +84,7 @@ final class FuzzCommand extends Subcommand {
     }
 
     private List<Path> classPath() {
-        return configuration.classPath().pathsFor(target, environment().catalog().names());
+        return configuration.classPath().paths();
     }
 
     private int run(Distribution processes) {

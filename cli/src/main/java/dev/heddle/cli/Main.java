@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.targets.Catalog;
+import dev.heddle.loading.BundledJars;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
@@ -84,6 +85,7 @@ public final class Main {
 
     private static void halt(Environment environment, int exit) {
         environment.freshJvm().abandonAll();
+        BundledJars.deleteTemporaryFiles();
         environment.out().flush();
         environment.err().flush();
         Runtime.getRuntime().halt(exit);

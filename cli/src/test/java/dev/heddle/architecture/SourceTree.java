@@ -36,9 +36,9 @@ final class SourceTree {
                 .toList();
     }
 
-    /** Returns the folders with the unwoven classes of all modules, including the command line. */
+    /** Returns the folders with the classes of all modules, including the command line. */
     static Path[] classes() {
-        // Skip the woven copies in the cli module, which depend on the aspects.
+        // Skip the cli module's copy of the adapter for Pekko.
         return Stream.concat(
                         modules().stream().map(module -> root().resolve(module + "/target/classes")),
                         Stream.of(root().resolve("cli/target/classes/dev/heddle/cli")))

@@ -14,10 +14,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the command line with the bundled woven Akka, Raft and ping-pong. */
+/** Tests the command line with the bundled Akka, Raft and ping-pong. */
 class DistributionTest {
     private static final String PING_PONG = "dev.heddle.examples.pingpong.PingPongScenario";
-    /** Unwoven, like a user's classes. */
     private static final Path CLASSES = Path.of("../examples/pingpong/target/classes");
 
     @TempDir

@@ -2,9 +2,7 @@ package dev.heddle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.akka.AkkaTarget;
-import dev.heddle.api.Setup;
-import dev.heddle.examples.raft.RaftScenario;
+import dev.heddle.examples.Bundled;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
@@ -42,8 +40,7 @@ class GrowthTest {
     @ParameterizedTest
     @CsvSource({"false, 10000", "true, 1000"})
     void executionsDoNotLeakResources(boolean freshSystems, int executions) {
-        Target target = new AkkaTarget(
-                new RaftScenario().raft(new Setup(4, NetworkKind.UDP, List.of(), new TreeMap<>())));
+        Target target = Bundled.factory("raft").create(4, NetworkKind.UDP, List.of(), new TreeMap<>());
         RunOptions options = RunOptions.on(NetworkKind.UDP).withMaxDeliveries(60).withFreshSystems(freshSystems);
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), options)) {
             run(coordinator, target, 0, executions / 5);

@@ -263,13 +263,6 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aBuildHasAClassPathForBundledTargetsAsWell() {
-        CliRun run = CliRun.toy(
-                "replay", violating.toString(), "--classpath", "target/classes", "--classpath-of-build");
-        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-    }
-
-    @Test
     void aTraceThatCannotBeWrittenIsBadInput() {
         CliRun run = replay(violating, "--trace", folder.resolve("no/such/folder/x.trace"));
         assertEquals(ExitCode.USAGE, run.exit());

@@ -109,7 +109,7 @@ class UsageTest {
         "audit ../examples/raft/yardsticks/raft-45.schedule --seed 1 | --seed has no effect on a schedule",
         "audit ../examples/raft/yardsticks/raft-45.schedule --faults all | --faults has no effect on a schedule",
         "debug ../examples/raft/yardsticks/raft-45.schedule --seed 1 | --seed has no effect on a schedule",
-        "audit ../examples/raft/yardsticks/raft-45.schedule --classpath-of-build | unknown target 'raft'",
+        "audit ../examples/raft/yardsticks/raft-45.schedule | unknown target 'raft'",
         "list toi                             | unknown target 'toi'; did you mean toy?",
     })
     void badInputIsRejected(String commandLine, String message) {

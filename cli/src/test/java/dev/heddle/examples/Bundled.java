@@ -28,12 +28,15 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.loading.BundledJars;
+import dev.heddle.loading.TargetClassPath;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.pass.Passes;
+import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -236,22 +239,26 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     /** Returns the factory of a bundled target or a test scenario. */
-    private static TargetFactory factory(String target) {
+    public static TargetFactory factory(String target) {
         if (CATALOG.names().contains(target)) {
             try (TargetSource source = CATALOG.open(target, List.of())) {
                 return source.factory();
             }
         }
-        try {
-            return Catalog.scenario(Class.forName(target));
-        } catch (ClassNotFoundException e) {
-            throw new IllegalArgumentException(target + " is neither bundled nor a test's scenario", e);
-        }
+        return ScenarioSource.factory(TestScenarios.CLASSES, target);
     }
 
     private Set<String> ids(Target target) {
         return !watched.isEmpty()
                 ? watched
                 : target.invariants().stream().map(Invariant::id).collect(Collectors.toSet());
+    }
+
+    /** The scenarios of this module's tests. They are loaded on first use, and all tests share them. */
+    private static final class TestScenarios {
+        private static final TargetClassPath CLASSES = TargetClassPath.open(
+                Stream.concat(Stream.of(Path.of("target/test-classes")), BundledJars.unpack("examples").stream())
+                        .toList(),
+                Bundled.class.getClassLoader());
     }
 }

@@ -3,8 +3,6 @@ package dev.heddle.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.canary.WrongRaft;
-import dev.heddle.cli.targets.Catalog;
-import dev.heddle.examples.raft.RaftScenario;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -65,7 +63,7 @@ class RaftInvariantsTest {
 
     @Test
     void targetHasTheExpectedInvariants() {
-        Target raft = Catalog.scenario(RaftScenario.class).create(4, NetworkKind.FIFO, List.of(), new TreeMap<>());
+        Target raft = Bundled.factory("raft").create(4, NetworkKind.FIFO, List.of(), new TreeMap<>());
         assertEquals(
                 List.of("election-safety", "leader-append-only", "log-matching", "leader-completeness",
                         "state-machine-safety", "durability", "linearizability", "convergence", "no-progress",

@@ -1,74 +1,113 @@
 package dev.heddle.loading;
 
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
-/** Jars inside Heddle's own jar, which have to be files before classes can be loaded from them. */
+/**
+ * The jars that are nested in {@code heddle.jar}, in folders below {@code META-INF/heddle/jars}. Classes can only be
+ * loaded from files, so the jars are unpacked into the cache, or into a temporary folder if there is no usable cache.
+ */
 public final class BundledJars {
+    /** The folder with akka-actor and its dependencies. */
+    public static final String AKKA = "akka";
+
+    private static final String ROOT = "META-INF/heddle/jars/";
+
+    /** The folder that replaces the cache in this process, or null if none was needed yet. */
+    private static Path temporary;
+
     private BundledJars() {}
 
+    /** Returns true if this build of Heddle has nested jars. The artifacts for Maven have none. */
+    public static boolean exist() {
+        return location() != null;
+    }
+
+    private static Path location() {
+        return Resources.location(BundledJars.class.getClassLoader(), ROOT);
+    }
+
     /**
-     * Unpacks the jars of a folder into the cache, unless they are there.
+     * Returns the jars of the given folders as files, sorted by name. Returns none if there are no nested jars.
      *
-     * @param folder the folder's path in Heddle's jar
-     * @throws LoadingException if this build of Heddle lacks the folder, or the jars cannot be written
+     * @throws LoadingException if the jars cannot be written
      */
-    public static List<Path> unpack(String folder) {
-        URL found = BundledJars.class.getClassLoader().getResource(folder);
-        if (found == null) {
-            throw new LoadingException("Heddle's jar is incomplete: " + folder + " is missing; build or download it"
-                    + " again");
-        }
-        try {
-            URI source = found.toURI();
-            if (!source.getScheme().equals("jar")) {
-                return jars(Path.of(source));
-            }
-            Path cache = CacheFolder.ofUser();
-            if (cache == null) {
-                throw new LoadingException("the bundled jars cannot be unpacked without a cache; set "
-                        + CacheFolder.VARIABLE + " to a folder, or give your own jars with --classpath");
-            }
-            Path target = cache.resolve("jars");
-            Files.createDirectories(target);
-            try (FileSystem heddle = FileSystems.newFileSystem(source, Map.of())) {
-                List<Path> unpacked = new ArrayList<>();
-                for (Path jar : jars(heddle.getPath(folder))) {
-                    unpacked.add(copy(jar, target.resolve(jar.getFileName().toString())));
+    public static List<Path> unpack(String... folders) {
+        Path outer = location();
+        return outer == null ? List.of() : unpack(outer, CacheFolder.ofUser(), folders);
+    }
+
+    /** @param cache the folder to unpack into, or null to use the temporary folder */
+    static synchronized List<Path> unpack(Path outer, Path cache, String... folders) {
+        List<String> prefixes = Stream.of(folders).map(folder -> ROOT + folder + "/").toList();
+        try (ZipFile zip = new ZipFile(outer.toFile())) {
+            List<Path> unpacked = new ArrayList<>();
+            for (ZipEntry entry : zip.stream().filter(entry -> entry.getName().endsWith(".jar")).toList()) {
+                if (prefixes.stream().anyMatch(entry.getName()::startsWith)) {
+                    unpacked.add(unpack(zip, entry, cache));
                 }
-                return unpacked;
             }
-        } catch (IOException | UncheckedIOException | URISyntaxException e) {
+            unpacked.sort(Comparator.comparing(jar -> jar.getFileName().toString()));
+            return unpacked;
+        } catch (IOException e) {
             throw new LoadingException("cannot unpack the bundled jars: " + e.getMessage()
                     + "; set " + CacheFolder.VARIABLE + " to a folder that can be written", e);
         }
     }
 
-    private static List<Path> jars(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+    private static Path unpack(ZipFile zip, ZipEntry entry, Path cache) throws IOException {
+        // The checksum in the name keeps the jars of different builds apart.
+        String name = entry.getName();
+        String key = name.substring(name.lastIndexOf('/') + 1, name.lastIndexOf('.'))
+                + "-" + Long.toHexString(entry.getCrc());
+        Path cached = CacheFolder.jar(cache, key);
+        if (cached != null && Files.isWritable(cache)) {
+            return copy(zip, entry, cached);
         }
+        Path file = temporaryFolder().resolve(key + ".jar");
+        file.toFile().deleteOnExit();
+        return copy(zip, entry, file);
     }
 
-    /** Copies a file. Several runs may do so at once. */
-    private static Path copy(Path jar, Path target) throws IOException {
-        if (!Files.exists(target) || Files.size(target) != Files.size(jar)) {
-            Path written = Files.createTempFile(target.getParent(), "jar", null);
-            Files.copy(jar, written, StandardCopyOption.REPLACE_EXISTING);
-            Files.move(written, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    /** Copies an entry unless the file is complete already. Several processes may do so at once. */
+    private static Path copy(ZipFile zip, ZipEntry entry, Path file) throws IOException {
+        if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
+            Path written = Files.createTempFile(file.getParent(), "new", ".tmp");
+            try (InputStream in = zip.getInputStream(entry)) {
+                Files.copy(in, written, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(written);
+            }
         }
-        return target;
+        return file;
+    }
+
+    private static Path temporaryFolder() throws IOException {
+        if (temporary == null) {
+            temporary = Files.createTempDirectory("heddle-jars-");
+            temporary.toFile().deleteOnExit();
+        }
+        return temporary;
+    }
+
+    /** Deletes the jars outside the cache. Only a process that halts must call this; a normal exit deletes them too. */
+    public static synchronized void deleteTemporaryFiles() {
+        if (temporary != null) {
+            File[] files = temporary.toFile().listFiles();
+            Stream.ofNullable(files).flatMap(Stream::of).forEach(File::delete);
+            temporary.toFile().delete();
+            temporary = null;
+        }
     }
 }

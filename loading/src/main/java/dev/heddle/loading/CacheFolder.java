@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The folder that keeps woven classes between runs. It may be deleted at any time. */
+/** The folder that keeps woven classes and unpacked jars between runs. It may be deleted at any time. */
 final class CacheFolder {
 
     /** The folder to use instead of the platform's, or {@code off}. */
     static final String VARIABLE = "HEDDLE_CACHE";
 
-    private static final String SUFFIX = ".classes";
+    private static final String ARCHIVE = ".classes";
+    private static final String JAR = ".bundled.jar";
     private static final long MAX_BYTES = 256L << 20;
 
     private CacheFolder() {}
@@ -51,12 +52,21 @@ final class CacheFolder {
     }
 
     /** Returns the file of an archive, or null if the folder is null or cannot be used. */
-    static Path file(Path folder, String key) {
+    static Path archive(Path folder, String key) {
+        return file(folder, key + ARCHIVE);
+    }
+
+    /** Returns the file of a bundled jar, or null if the folder is null or cannot be used. */
+    static Path jar(Path folder, String key) {
+        return file(folder, key + JAR);
+    }
+
+    private static Path file(Path folder, String name) {
         if (folder == null) {
             return null;
         }
         try {
-            Path file = folder.resolve(key + SUFFIX);
+            Path file = folder.resolve(name);
             if (Files.exists(file)) {
                 Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis()));
             } else {
@@ -73,7 +83,7 @@ final class CacheFolder {
         record Used(Path file, long lastModifiedMillis, long size) {}
         List<Used> files;
         try (Stream<Path> listed = Files.list(folder)) {
-            files = listed.filter(file -> file.toString().endsWith(SUFFIX))
+            files = listed.filter(file -> file.toString().endsWith(ARCHIVE) || file.toString().endsWith(JAR))
                     .map(Path::toFile)
                     .map(file -> new Used(file.toPath(), file.lastModified(), file.length()))
                     .sorted(Comparator.comparing(Used::lastModifiedMillis).reversed())

@@ -56,9 +56,13 @@ final class ClassPath implements AutoCloseable {
         return new ClassPath(entries);
     }
 
+    /** Returns this class path followed by more folders and jars. Closing the result closes all of them. */
+    ClassPath followedBy(List<Path> paths) {
+        return new ClassPath(Stream.concat(entries.stream(), open(paths).entries.stream()).toList());
+    }
+
     private static boolean isDistribution(ClassPathEntry entry) {
-        return entry.has(Library.AKKA.mainClass())
-                && (entry.has("dev/heddle/loading/TargetClassPath.class") || entry.has("dev/heddle/cli/Main.class"));
+        return entry.has(Library.AKKA.mainClass()) && entry.has("dev/heddle/loading/TargetClassPath.class");
     }
 
     static void requireUsable(Path path) {
@@ -130,10 +134,6 @@ final class ClassPath implements AutoCloseable {
 
     List<ClassPathEntry> entries() {
         return entries;
-    }
-
-    boolean isEmpty() {
-        return entries.isEmpty();
     }
 
     /** Returns the names of all classes, with dots. */

@@ -13,9 +13,6 @@ final class NearestNames {
     private NearestNames() {}
 
     static String explain(String wanted, ClassPath classPath) {
-        if (classPath.isEmpty()) {
-            return "there is no class '" + wanted + "': the class path is empty; name the jars or folders that hold it";
-        }
         String simple = simpleName(wanted);
         List<String> similar = classPath.classNames()
                 .filter(name -> Likeness.nearest(simple, List.of(simpleName(name))).isPresent())

@@ -35,27 +35,23 @@ enum Origin {
     /** Akka, Pekko and the libraries in their signatures. Longer names such as {@code akka.actor.typed.} match too. */
     private static final List<String> LIBRARY = List.of("akka.", "org.apache.pekko.", "scala.", "com.typesafe.config.");
 
-    /**
-     * Returns the origin of a class.
-     *
-     * @param ownLibrary true if the class path contains Akka or Pekko, false if the parent's Akka is used
-     */
-    static Origin of(String className, boolean ownLibrary) {
+    /** Returns the origin of a class. */
+    static Origin of(String className) {
         if (startsWithAny(className, PLATFORM)) {
             return PLATFORM_FIRST;
         }
         if (startsWithAny(className, LIBRARY)) {
-            return ownLibrary ? CLASS_PATH_ONLY : PARENT_FIRST;
+            return CLASS_PATH_ONLY;
         }
         if (startsWithAny(className, LINKED_TO_LIBRARY)) {
-            return ownLibrary ? REDEFINED : PARENT_FIRST;
+            return REDEFINED;
         }
         return startsWithAny(className, SHARED) ? PARENT_FIRST : CLASS_PATH_FIRST;
     }
 
     /**
-     * Returns true for a resource of the parent's Akka. A target with its own Akka must not see it, or configurations
-     * would mix.
+     * Returns true for a resource of Akka. The parent may have another Akka, whose resources the target must not see,
+     * or configurations would mix.
      */
     static boolean isLibraryResource(String resource) {
         return resource.equals("reference.conf") || resource.equals("version.conf")

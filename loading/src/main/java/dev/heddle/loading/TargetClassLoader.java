@@ -27,7 +27,6 @@ final class TargetClassLoader extends ClassLoader {
     private static final String LOGGING = "org.slf4j.";
 
     private final ClassPath classPath;
-    /** Null if the parent's Akka is under test. */
     private final Library library;
     private final TargetClasses classes;
     private final Map<Integer, ProtectionDomain> domains = new ConcurrentHashMap<>();
@@ -36,8 +35,7 @@ final class TargetClassLoader extends ClassLoader {
         super("heddle", parent);
         this.classPath = classPath;
         this.library = library;
-        Aspects aspects = Aspects.of(library == null ? Library.AKKA : library, parent);
-        this.classes = new TargetClasses(classPath, aspects, this::classBytes, cache);
+        this.classes = new TargetClasses(classPath, Aspects.of(library, parent), this::classBytes, cache);
     }
 
     @Override
@@ -45,7 +43,7 @@ final class TargetClassLoader extends ClassLoader {
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             if (loaded == null) {
-                loaded = switch (Origin.of(name, library != null)) {
+                loaded = switch (Origin.of(name)) {
                     case PLATFORM_FIRST -> fromFirst(name, ClassLoader.getPlatformClassLoader());
                     case PARENT_FIRST -> fromFirst(name, getParent());
                     case REDEFINED -> redefine(name);
@@ -121,7 +119,7 @@ final class TargetClassLoader extends ClassLoader {
      */
     private byte[] classBytes(String internalName) {
         String resource = internalName + ".class";
-        Origin origin = Origin.of(internalName.replace('/', '.'), library != null);
+        Origin origin = Origin.of(internalName.replace('/', '.'));
         boolean classPathFirst = origin == Origin.CLASS_PATH_ONLY || origin == Origin.CLASS_PATH_FIRST;
         byte[] first = classPathFirst ? classPath.read(resource)
                 : origin == Origin.REDEFINED ? linkedBytes(resource) : parentBytes(resource);
@@ -137,7 +135,7 @@ final class TargetClassLoader extends ClassLoader {
 
     /** Returns the bytes of a class of Heddle, from the parent, that links to the library under test. */
     private byte[] linkedBytes(String resource) {
-        byte[] linked = library == null ? null : parentBytes(library.linked(resource));
+        byte[] linked = parentBytes(library.linked(resource));
         return linked == null ? parentBytes(resource) : linked;
     }
 
@@ -148,20 +146,16 @@ final class TargetClassLoader extends ClassLoader {
     @Override
     public URL getResource(String name) {
         URL own = findResource(name);
-        return own != null || hidesFromParent(name) ? own : getParent().getResource(name);
+        return own != null || Origin.isLibraryResource(name) ? own : getParent().getResource(name);
     }
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> urls = new ArrayList<>(classPath.urls(name));
-        if (!hidesFromParent(name)) {
+        if (!Origin.isLibraryResource(name)) {
             urls.addAll(Collections.list(getParent().getResources(name)));
         }
         return Collections.enumeration(urls);
-    }
-
-    private boolean hidesFromParent(String resource) {
-        return library != null && Origin.isLibraryResource(resource);
     }
 
     @Override

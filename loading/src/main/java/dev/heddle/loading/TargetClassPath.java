@@ -13,17 +13,13 @@ import java.util.regex.Pattern;
 /**
  * The classes under test, loaded so that every join point in them is woven.
  *
- * <p>If the class path contains Akka or Pekko, that library is under test: it, Scala and Heddle's adapter are defined
- * by the target's loader and woven as they load. Otherwise Akka and the adapter are the parent's, woven when Heddle was
- * built. Shared classes, such as the engine, are always the parent's.
+ * <p>The library under test is the Akka or Pekko of the class path, or the bundled Akka if the class path has neither.
+ * The library, Scala and Heddle's adapter are defined by the target's loader. Shared classes, such as the engine, are
+ * always the parent's.
  */
 public final class TargetClassPath implements AutoCloseable {
 
-    private static final String WOVEN_CLASS = "akka/dispatch/MessageDispatcher.class";
-    private static final String WEAVER_MARK = "org.aspectj.weaver.WeaverState";
-
     private final ClassPath classPath;
-    /** Null if the bundled Akka is under test. */
     private final Library library;
     private final TargetClassLoader loader;
 
@@ -31,7 +27,9 @@ public final class TargetClassPath implements AutoCloseable {
         this.classPath = classPath;
         this.library = Library.on(classPath);
         if (library == null) {
-            requireWoven(parent);
+            throw new LoadingException("there is no Akka or Pekko on the class path; add akka-actor "
+                    + Library.AKKA.supported + " or pekko-actor " + Library.PEKKO.supported
+                    + ", with its dependencies");
         }
         this.loader = new TargetClassLoader(classPath, library, parent, cache);
     }
@@ -39,8 +37,7 @@ public final class TargetClassPath implements AutoCloseable {
     /**
      * Opens a class path.
      *
-     * @param classPath the user's folders and jars, including dependencies; empty to use only the classes that Heddle
-     *     bundles
+     * @param classPath the user's folders and jars, including dependencies
      * @param parent the loader of Heddle's own classes
      * @throws LoadingException if an entry is missing or unreadable, or the library's version is not supported
      */
@@ -56,6 +53,9 @@ public final class TargetClassPath implements AutoCloseable {
     static TargetClassPath open(List<Path> classPath, ClassLoader parent, Path cache) {
         ClassPath opened = ClassPath.open(classPath);
         try {
+            if (Library.on(opened) == null) {
+                opened = opened.followedBy(BundledJars.unpack(BundledJars.AKKA));
+            }
             return new TargetClassPath(opened, parent, cache);
         } catch (RuntimeException | Error e) {
             opened.close();
@@ -126,8 +126,8 @@ public final class TargetClassPath implements AutoCloseable {
     /** Returns one line about a missing class that another class needs, with the fix. */
     public String missing(String needing, NoClassDefFoundError e) {
         String missing = MissingClass.of(e).orElse(e.getMessage());
-        boolean ofLibrary = Origin.of(missing, true) == Origin.CLASS_PATH_ONLY;
-        return MissingClass.explain(needing, missing) + (library != null && ofLibrary
+        boolean ofLibrary = Origin.of(missing) == Origin.CLASS_PATH_ONLY;
+        return MissingClass.explain(needing, missing) + (ofLibrary
                 ? " (mvn dependency:copy-dependencies collects all jars that " + library.title + " needs)"
                 : "");
     }
@@ -141,18 +141,5 @@ public final class TargetClassPath implements AutoCloseable {
     @Override
     public void close() {
         classPath.close();
-    }
-
-    private static void requireWoven(ClassLoader parent) {
-        byte[] bytes = Resources.bytes(parent, WOVEN_CLASS);
-        if (bytes == null) {
-            throw new LoadingException("there is no Akka or Pekko on the class path; add akka-actor "
-                    + Library.AKKA.supported + " or pekko-actor " + Library.PEKKO.supported
-                    + ", with its dependencies");
-        }
-        if (!ClassFile.read(bytes, WEAVER_MARK::equals).mentionsMarker()) {
-            throw new LoadingException("Heddle was started with an Akka that is not woven and cannot be controlled; "
-                    + "put Akka on the class path under test, or run Heddle's own jar");
-        }
     }
 }

@@ -49,10 +49,9 @@ final class TargetClasses {
                     folderClasses.add(resource);
                     folderPackages.add(packageOf(resource));
                 });
-        Path folder = classPath.isEmpty() ? null : cache;
-        String jars = folder == null ? "" : checksumOfJars(aspects);
-        ofJars = ClassArchive.open(CacheFolder.file(folder, jars));
-        ofFolders = ClassArchive.open(CacheFolder.file(folder, folder == null ? "" : checksumOfAll(jars)));
+        String jars = cache == null ? "" : checksumOfJars(aspects);
+        ofJars = ClassArchive.open(CacheFolder.archive(cache, jars));
+        ofFolders = ClassArchive.open(CacheFolder.archive(cache, cache == null ? "" : checksumOfAll(jars)));
         jarWeaver = new ClassWeaver(aspects.names(), name -> {
             if (folderPackages.contains(packageOf(name))) {
                 jarsSeeFolders = true;

@@ -1,6 +1,6 @@
 /**
- * Class loading: a {@link dev.heddle.loading.TargetClassPath} holds the user's classes, and their own Akka if they
- * bring one, woven as they load.
+ * Class loading: a {@link dev.heddle.loading.TargetClassPath} holds the classes under test and their Akka or Pekko,
+ * woven as they load.
  *
  * <p>This package is defined by the application loader, which may not see the Akka under test, so it must not use types
  * of Akka, Scala, {@code dev.heddle.akka}, {@code dev.heddle.api} or {@code dev.heddle.aspects}. To weave more classes,

@@ -47,7 +47,7 @@ class CacheFolderTest {
         Files.setLastModifiedTime(folder.resolve("older.classes"), FileTime.fromMillis(2000));
 
         Files.setLastModifiedTime(Files.writeString(folder.resolve("thesis.txt"), "mine"), FileTime.fromMillis(0));
-        CacheFolder.file(folder, "another");
+        CacheFolder.archive(folder, "another");
 
         try (Stream<Path> left = Files.list(folder)) {
             assertEquals(List.of("newest.classes", "older.classes", "thesis.txt"),

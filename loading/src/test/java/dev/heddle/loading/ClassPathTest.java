@@ -33,6 +33,11 @@ class ClassPathTest {
     }
 
     @Test
+    void asksForALibraryIfNoneIsBundled() {
+        assertRefused("there is no Akka or Pekko on the class path", () -> open(List.of(folder)));
+    }
+
+    @Test
     void refusesAnAkkaItDoesNotKnow() throws IOException {
         writeClass(Library.AKKA.mainClass(), new byte[0]);
         Files.writeString(folder.resolve("version.conf"), "akka.version = \"2.5.32\"\n");

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
@@ -104,10 +103,7 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     private CommandLine commandLine() {
-        List<Path> own = pluginArtifacts.stream()
-                .sorted(Comparator.comparing(HeddleMojo::isCommandLine).reversed())
-                .map(artifact -> artifact.getFile().toPath())
-                .toList();
+        List<Path> own = pluginArtifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
         List<String> flags = new ArrayList<>(jvmArguments == null ? List.of() : jvmArguments);
         if (hangAfter != null) {
             flags.add("-Dheddle.hangAfter=" + hangAfter);
@@ -117,7 +113,7 @@ abstract class HeddleMojo extends AbstractMojo {
 
     private List<String> complete(Options options) {
         List<String> existing = testClassPath.stream().filter(entry -> Files.exists(Path.of(entry))).toList();
-        List<String> arguments = options.putAll("--classpath", existing).add(List.of("--classpath-of-build")).list();
+        List<String> arguments = options.putAll("--classpath", existing).list();
         getLog().debug("heddle " + String.join(" ", arguments));
         return arguments;
     }
@@ -143,11 +139,6 @@ abstract class HeddleMojo extends AbstractMojo {
     /** Returns true if the goal was named on Maven's command line rather than bound to a phase. */
     final boolean calledDirectly() {
         return execution.getSource() == MojoExecution.Source.CLI;
-    }
-
-    /** Returns true for heddle-cli, which goes first on the class path so that its woven Akka is loaded. */
-    private static boolean isCommandLine(Artifact artifact) {
-        return artifact.getArtifactId().equals("heddle-cli");
     }
 
     final Path base() {

@@ -4,6 +4,8 @@ import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import java.lang.reflect.InvocationTargetException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** The source of a user's scenario. Each factory has its own class loader. */
 public final class ScenarioSource implements TargetSource {
     /** The class that creates a factory for a scenario, loaded by the same class loader as the scenario. */
-    public static final String SCENARIO_TARGETS = "dev.heddle.akka.ScenarioTargets";
+    private static final String SCENARIO_TARGETS = "dev.heddle.akka.ScenarioTargets";
 
     private final String scenario;
     private final List<Path> classPath;
@@ -31,6 +33,12 @@ public final class ScenarioSource implements TargetSource {
         first = load();
     }
 
+    /** Loads the only scenario of a class again, from the class's jar or folder and with the bundled Akka. */
+    public static ScenarioSource of(Class<?> scenario) {
+        URL location = scenario.getProtectionDomain().getCodeSource().getLocation();
+        return new ScenarioSource(scenario.getName(), List.of(Path.of(URI.create(location.toString()))));
+    }
+
     @Override
     public TargetFactory factory() {
         return first;
@@ -43,14 +51,16 @@ public final class ScenarioSource implements TargetSource {
     }
 
     /**
-     * Returns a factory for a scenario, made by the adapter class of the same loader.
+     * Returns a factory for a scenario on a class path that is already open.
      *
-     * @param method the name of the method that returns the scenario; empty if there is only one
+     * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
-    public static TargetFactory factory(Class<?> scenarioTargets, Class<?> scenario, String method) {
+    public static TargetFactory factory(TargetClassPath targetPath, String scenario) {
+        String[] parts = scenario.split("#", 2);
+        String method = parts.length == 1 ? "" : parts[1];
         try {
-            return (TargetFactory) scenarioTargets.getConstructor(Class.class, String.class)
-                    .newInstance(scenario, method);
+            return (TargetFactory) targetPath.load(SCENARIO_TARGETS).getConstructor(Class.class, String.class)
+                    .newInstance(targetPath.load(parts[0]), method);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException refused) {
                 throw new UsageException(refused.getMessage(), refused);
@@ -62,12 +72,10 @@ public final class ScenarioSource implements TargetSource {
     }
 
     private TargetFactory load() {
-        String[] parts = scenario.split("#", 2);
-        String method = parts.length == 1 ? "" : parts[1];
         TargetClassPath targetPath = null;
         try {
             targetPath = TargetClassPath.open(classPath, getClass().getClassLoader());
-            TargetFactory factory = factory(targetPath.load(SCENARIO_TARGETS), targetPath.load(parts[0]), method);
+            TargetFactory factory = factory(targetPath, scenario);
             targetPaths.add(targetPath);
             return factory;
         } catch (Throwable e) {

@@ -26,7 +26,7 @@ final class CommandSettings {
     /** The options that may differ between processes. */
     private static final Set<String> OWN = Set.of(
             "--join", "--bind", "--share", "--merged", "--out", "--jobs", "--json", "--quiet", "--debug",
-            "--no-minimize", "--classpath", "--classpath-of-build", "--help", "--version");
+            "--no-minimize", "--classpath", "--help", "--version");
 
     private CommandSettings() {}
 

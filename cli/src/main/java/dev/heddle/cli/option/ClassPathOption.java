@@ -18,12 +18,6 @@ public final class ClassPathOption {
                     + " repeatable. DIR/* stands for all jars in DIR. TARGET is then a class name.")
     private List<String> given = new ArrayList<>();
 
-    @Option(
-            names = "--classpath-of-build",
-            hidden = true,
-            description = "The class path comes from a build, and is ignored for a bundled target.")
-    private boolean ofBuild;
-
     /** Returns the entries in order, each a folder or a jar. */
     public List<Path> paths() {
         List<Path> paths = new ArrayList<>();
@@ -45,11 +39,6 @@ public final class ClassPathOption {
         return paths;
     }
 
-    /** Returns the entries for a target. Builds always pass their class path, which a bundled target ignores. */
-    public List<Path> pathsFor(String target, List<String> bundled) {
-        return ofBuild && bundled.contains(target) ? List.of() : paths();
-    }
-
     /** Returns true if Pekko is on the class path. */
     boolean hasPekko() {
         return TargetClassPath.hasPekko(paths());
@@ -64,9 +53,6 @@ public final class ClassPathOption {
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>();
         given.forEach(part -> arguments.addAll(List.of("--classpath", part)));
-        if (ofBuild) {
-            arguments.add("--classpath-of-build");
-        }
         return arguments;
     }
 }

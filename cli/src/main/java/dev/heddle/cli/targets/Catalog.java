@@ -3,6 +3,7 @@ package dev.heddle.cli.targets;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.LoadingException;
+import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
@@ -19,24 +20,31 @@ public final class Catalog {
     /** An empty cluster, which runs with the user's own configuration and libraries. */
     private static final String CLUSTER = "cluster";
 
+    /**
+     * The classes of the bundled examples, or null before their first use. The examples have no static state, so all
+     * targets and workers of this process share them.
+     */
+    private static TargetClassPath examples;
+
     private final Map<String, Supplier<TargetFactory>> bundled;
 
     public Catalog(Map<String, Supplier<TargetFactory>> bundled) {
         this.bundled = new LinkedHashMap<>(bundled);
     }
 
-    /** Returns the targets bundled in {@code heddle.jar}. */
+    /** Returns the targets bundled in {@code heddle.jar}. The command line that the Maven plugin runs has none. */
     public static Catalog ofDistribution() {
         Map<String, Supplier<TargetFactory>> targets = new LinkedHashMap<>();
-        targets.put("raft", () -> fromApplication("dev.heddle.examples.raft.RaftScenario"));
-        targets.put("dining-philosophers",
-                () -> fromApplication("dev.heddle.examples.philosophers.PhilosophersScenario"));
-        targets.put("failure-detector", () -> fromApplication("dev.heddle.examples.detector.DetectorScenario"));
-        targets.put("failure-models", () -> fromApplication("dev.heddle.examples.register.RegisterScenario"));
-        targets.put("pingpong", () -> fromApplication("dev.heddle.examples.pingpong.PingPongScenario"));
-        targets.put("failover", () -> fromApplication("dev.heddle.examples.failover.FailoverScenario"));
-        targets.put("two-phase-commit", () -> fromApplication("dev.heddle.examples.commit.CommitScenario"));
-        targets.put("reliable-broadcast", () -> fromApplication("dev.heddle.examples.broadcast.BroadcastScenario"));
+        if (BundledJars.exist()) {
+            targets.put("raft", () -> example("raft.RaftScenario"));
+            targets.put("dining-philosophers", () -> example("philosophers.PhilosophersScenario"));
+            targets.put("failure-detector", () -> example("detector.DetectorScenario"));
+            targets.put("failure-models", () -> example("register.RegisterScenario"));
+            targets.put("pingpong", () -> example("pingpong.PingPongScenario"));
+            targets.put("failover", () -> example("failover.FailoverScenario"));
+            targets.put("two-phase-commit", () -> example("commit.CommitScenario"));
+            targets.put("reliable-broadcast", () -> example("broadcast.BroadcastScenario"));
+        }
         return new Catalog(targets);
     }
 
@@ -76,22 +84,21 @@ public final class Catalog {
                 + "; for your own scenario, give its class name and --classpath JARS");
     }
 
-    /** Returns a factory for a scenario class on Heddle's class path. */
-    public static TargetFactory scenario(Class<?> type) {
-        return fromApplication(type.getName());
-    }
-
-    private static TargetFactory fromApplication(String scenario) {
+    private static synchronized TargetFactory example(String scenario) {
         try {
-            return ScenarioSource.factory(Class.forName(ScenarioSource.SCENARIO_TARGETS), Class.forName(scenario), "");
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("the distribution lacks " + e.getMessage(), e);
+            if (examples == null) {
+                examples = TargetClassPath.open(
+                        BundledJars.unpack("examples", BundledJars.AKKA), Catalog.class.getClassLoader());
+            }
+            return ScenarioSource.factory(examples, "dev.heddle.examples." + scenario);
+        } catch (LoadingException e) {
+            throw new UsageException(e.getMessage(), e);
         }
     }
 
     private static List<Path> bundledCluster() {
         try {
-            return BundledJars.unpack("META-INF/heddle/cluster");
+            return BundledJars.unpack("cluster", BundledJars.AKKA);
         } catch (LoadingException e) {
             throw new UsageException(e.getMessage(), e);
         }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.examples.detector.Measurement.Quality;
 import org.junit.jupiter.api.Test;
 
-/** Checks the failure detector's plots with short runs. Lives in this module because it needs woven Akka. */
+/** Checks the failure detector's plots with short runs. Lives in this module because it needs the bundled Akka. */
 class MeasurementTest {
     private static final double A_RUN = 0.25;
     private static final Profile ALWAYS_UP = new Profile("always-up", 42, 1e-9, 2);

@@ -1,6 +1,5 @@
 package dev.heddle.examples.detector;
 
-import dev.heddle.akka.ScenarioTargets;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.invariant.NodeView;
@@ -10,12 +9,14 @@ import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.World;
+import dev.heddle.runner.ScenarioSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,8 @@ final class Measurement {
     private static final int CRASHES = 40;
     private static final long CRASH_AFTER = 600 * SECOND;
     private static final long NOTICED_AFTER = 300 * SECOND;
+    /** The scenario, loaded again so that it is woven. It runs on the Akka that {@code heddle.jar} bundles. */
+    private static final TargetFactory DETECTORS = ScenarioSource.of(DetectorScenario.class).factory();
 
     /**
      * The quality of a detector, as defined by Chen, Toueg and Aguilera, "On the Quality of Service of Failure
@@ -55,7 +58,7 @@ final class Measurement {
         this.seed = seed;
         TreeMap<String, String> options = new TreeMap<>();
         options.put("patience", patience);
-        target = new ScenarioTargets(DetectorScenario.class, "").create(2, NetworkKind.FIFO, List.of(), options);
+        target = DETECTORS.create(2, NetworkKind.FIFO, List.of(), options);
     }
 
     /** Measures the detectors for the given number of simulated days, with delays scaled by {@code factor}. */

@@ -1,0 +1,83 @@
+package dev.heddle.loading;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BundledJarsTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void unpacksTheGivenFoldersInTheOrderOfNames() throws IOException {
+        Path outer = outerJar(Map.of("one/b.jar", "second", "two/a.jar", "first", "other/c.jar", "unused"));
+
+        assertEquals(List.of("first", "second"), contents(BundledJars.unpack(outer, cache(), "one", "two")));
+    }
+
+    @Test
+    void reusesAJarOnlyIfItsContentIsEqual() throws IOException {
+        List<Path> older = BundledJars.unpack(outerJar(Map.of("one/a.jar", "older")), cache(), "one");
+        List<Path> newer = BundledJars.unpack(outerJar(Map.of("one/a.jar", "newer")), cache(), "one");
+
+        assertEquals(List.of("older"), contents(older));
+        assertEquals(List.of("newer"), contents(newer));
+        assertEquals(older, BundledJars.unpack(outerJar(Map.of("one/a.jar", "older")), cache(), "one"));
+    }
+
+    @Test
+    void replacesATruncatedJar() throws IOException {
+        Path outer = outerJar(Map.of("one/a.jar", "whole"));
+        Files.writeString(BundledJars.unpack(outer, cache(), "one").get(0), "who");
+
+        assertEquals(List.of("whole"), contents(BundledJars.unpack(outer, cache(), "one")));
+    }
+
+    @Test
+    void usesATemporaryFolderWithoutAUsableCache() throws IOException {
+        Path outer = outerJar(Map.of("one/a.jar", "content"));
+        Path notAFolder = Files.createFile(cache());
+
+        List<Path> jars = BundledJars.unpack(outer, null, "one");
+        assertEquals(List.of("content"), contents(jars));
+        assertEquals(jars, BundledJars.unpack(outer, notAFolder, "one"));
+
+        BundledJars.deleteTemporaryFiles();
+        assertFalse(Files.exists(jars.get(0).getParent()));
+    }
+
+    private Path cache() {
+        return folder.resolve("cache");
+    }
+
+    private Path outerJar(Map<String, String> nested) throws IOException {
+        Path outer = Files.createTempFile(folder, "heddle", ".jar");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(outer))) {
+            for (Map.Entry<String, String> jar : nested.entrySet()) {
+                zip.putNextEntry(new ZipEntry("META-INF/heddle/jars/" + jar.getKey()));
+                zip.write(jar.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return outer;
+    }
+
+    private static List<String> contents(List<Path> files) throws IOException {
+        List<String> contents = new ArrayList<>();
+        for (Path file : files) {
+            contents.add(Files.readString(file));
+        }
+        return contents;
+    }
+}
