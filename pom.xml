@@ -22,6 +22,7 @@
     <module>harness</module>
     <module>raft-target</module>
     <module>invariants</module>
+    <module>raft-invariants</module>
     <module>minimizer</module>
     <module>report</module>
     <module>debugger</module>
@@ -155,6 +156,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-invariants</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-raft-invariants</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-invariants</artifactId>
+      <artifactId>heddle-raft-invariants</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

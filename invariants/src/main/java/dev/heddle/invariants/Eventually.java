@@ -15,9 +15,6 @@ import java.util.function.Supplier;
  * a node that was never started is lost without a fault. A minimized schedule may not start every node.
  */
 record Eventually(String id, Supplier<FairEndMonitor> property) implements Invariant {
-    /** The condition of every invariant that is checked at a fair end, for {@link Invariant#needs}. */
-    static final String FAIR_END = "an execution with a complete fair end (Scenario.settles)";
-
     @Override
     public Monitor newMonitor() {
         return new EventuallyMonitor(property.get());
@@ -25,7 +22,7 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
 
     @Override
     public String needs() {
-        return FAIR_END + ", with all nodes started before the first command";
+        return LivenessMonitor.FAIR_END + ", with all nodes started before the first command";
     }
 
     private static final class EventuallyMonitor extends LivenessMonitor {

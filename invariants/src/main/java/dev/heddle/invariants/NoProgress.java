@@ -40,7 +40,7 @@ record NoProgress(Predicate<String> progress) implements Invariant {
 
     @Override
     public String needs() {
-        return Eventually.FAIR_END + ", and either a probe (Scenario.answersAgain) or no faults";
+        return LivenessMonitor.FAIR_END + ", and either a probe (Scenario.answersAgain) or no faults";
     }
 
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {

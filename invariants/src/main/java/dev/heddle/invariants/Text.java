@@ -4,14 +4,14 @@ import dev.heddle.harness.schedule.StableText;
 import java.util.regex.Pattern;
 
 /** Formats the application's text for reports: one line of bounded length that is the same in every run. */
-final class Text {
+public final class Text {
     private static final int MAX_LENGTH = 200;
     private static final Pattern BREAKS = Pattern.compile("\\s*\\R\\s*");
 
     private Text() {}
 
     /** Returns the text in one line, without identity hashes and lambda numbers, cut after 200 characters. */
-    static String line(String text) {
+    public static String line(String text) {
         String line = BREAKS.matcher(text.strip()).replaceAll(" ");
         line = StableText.of(line);
         return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH - 1) + "…";

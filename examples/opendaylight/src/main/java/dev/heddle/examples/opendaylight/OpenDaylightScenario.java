@@ -6,7 +6,7 @@ import static dev.heddle.api.Scenario.nodes;
 import dev.heddle.api.NodeContext;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.invariants.RaftInvariants;
+import dev.heddle.invariants.raft.RaftInvariants;
 import java.util.HashMap;
 import java.util.Map;
 

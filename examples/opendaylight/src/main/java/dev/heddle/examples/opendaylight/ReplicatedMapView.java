@@ -1,9 +1,9 @@
 package dev.heddle.examples.opendaylight;
 
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.invariants.PlainLog;
-import dev.heddle.invariants.RaftLog;
-import dev.heddle.invariants.RaftView;
+import dev.heddle.invariants.raft.PlainLog;
+import dev.heddle.invariants.raft.RaftLog;
+import dev.heddle.invariants.raft.RaftView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,8 +1,8 @@
 package dev.heddle.examples.raft;
 
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.invariants.RaftLog;
-import dev.heddle.invariants.RaftView;
+import dev.heddle.invariants.raft.RaftLog;
+import dev.heddle.invariants.raft.RaftView;
 import dev.heddle.raft.Log;
 import dev.heddle.raft.Membership;
 import dev.heddle.raft.RaftActor;
