@@ -261,7 +261,9 @@
             <configuration>
               <target>
                 <delete dir="${bundled}" quiet="true"/>
-                <delete file="${bundled}.jar" quiet="true"/>
+                <delete>
+                  <fileset dir="${project.build.directory}" includes="bundled.jar heddle-api*.jar"/>
+                </delete>
               </target>
             </configuration>
           </execution>
@@ -297,6 +299,35 @@
             </configuration>
           </execution>
           <execution>
+            <!-- To compile scenarios and tests against, in any version of Scala: without Scala, Akka and Pekko. -->
+            <id>api-jars</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <resources id="neutral">
+                  <fileset dir="${project.basedir}/../harness/target/classes" includes="dev/**"/>
+                  <fileset dir="${project.basedir}/../invariants/target/classes" includes="dev/**"/>
+                  <fileset dir="${project.basedir}/../raft-invariants/target/classes" includes="dev/**"/>
+                  <fileset dir="${project.basedir}/../runner/target/classes" includes="dev/**"/>
+                  <fileset dir="${project.basedir}/../junit/target/classes" includes="dev/**"/>
+                </resources>
+                <jar destfile="${project.build.directory}/heddle-api-akka.jar"
+                    modificationtime="${project.build.outputTimestamp}">
+                  <resources refid="neutral"/>
+                  <fileset dir="${project.basedir}/../aspects/target/classes" includes="dev/heddle/api/**"/>
+                </jar>
+                <jar destfile="${project.build.directory}/heddle-api-pekko.jar"
+                    modificationtime="${project.build.outputTimestamp}">
+                  <resources refid="neutral"/>
+                  <fileset dir="${project.basedir}/../aspects-pekko/target/classes" includes="dev/heddle/api/**"/>
+                </jar>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>is-jar-up-to-date</id>
             <phase>prepare-package</phase>
             <goals>
@@ -324,18 +355,6 @@
             <configuration>
               <skip>${heddle.jar.upToDate}</skip>
               <target>
-                <!-- To compile scenarios against, in any version of Scala: without Scala and Akka. -->
-                <jar destfile="${project.build.directory}/heddle-api.jar"
-                    modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${project.build.directory}/shaded.jar"
-                      includes="dev/heddle/api/** dev/heddle/harness/** dev/heddle/invariants/**"/>
-                </jar>
-                <jar destfile="${project.build.directory}/heddle-api-pekko.jar"
-                    modificationtime="${project.build.outputTimestamp}">
-                  <zipfileset src="${project.build.directory}/shaded.jar"
-                      includes="dev/heddle/harness/** dev/heddle/invariants/**"/>
-                  <fileset dir="${project.build.outputDirectory}/META-INF/heddle/pekko" includes="dev/heddle/api/**"/>
-                </jar>
                 <!-- Renamed into place, so that heddle.jar is whole whenever it exists. -->
                 <move file="${project.build.directory}/shaded.jar" tofile="${project.build.directory}/heddle.jar" overwrite="true"/>
               </target>

@@ -3,7 +3,7 @@ package dev.heddle.akka;
 import akka.actor.ActorCell;
 import akka.actor.ActorRefWithCell;
 import akka.actor.InternalActorRef;
-import dev.heddle.akka.cluster.ClusterInvariants;
+import dev.heddle.akka.cluster.ClusterView;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
@@ -49,8 +49,8 @@ final class ClusterRegistry extends NodeRegistry {
         String type = cell.props().actorClass().getName();
         String parent = typeOf(cell.parent());
         String path = cell.self().path().toStringWithoutAddress();
-        String unique = parent.equals(SHARD) ? ClusterInvariants.ENTITY + entity(path)
-                : parent.equals(SINGLETON_MANAGER) ? ClusterInvariants.SINGLETON + singleton(path)
+        String unique = parent.equals(SHARD) ? ClusterView.ENTITY + entity(path)
+                : parent.equals(SINGLETON_MANAGER) ? ClusterView.SINGLETON + singleton(path)
                 : "";
         boolean application = type.equals(TYPED_ACTOR)
                 ? (path + "/").startsWith(USER) || !unique.isEmpty() || node.hasStarted(cell.self())

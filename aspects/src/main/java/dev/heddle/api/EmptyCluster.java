@@ -5,7 +5,6 @@ import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.akka.cluster.ClusterInvariants;
 import dev.heddle.harness.schedule.Likeness;
 import java.time.Duration;
 import java.util.List;

@@ -39,9 +39,11 @@ class SizeTest {
         assertEquals(List.of(), tooLong, "break");
     }
 
+    /** A deprecated type may have the name of its replacement. */
     @Test
     void typeNamesAreUnique() {
         Map<String, List<String>> folders = SourceTree.sources().stream()
+                .filter(file -> !SourceTree.lines(file).contains("@Deprecated"))
                 .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.endsWith("package-info.java"))
                 .collect(Collectors.groupingBy(file -> file.getFileName().toString(), TreeMap::new,

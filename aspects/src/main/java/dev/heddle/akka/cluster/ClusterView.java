@@ -22,6 +22,10 @@ import scala.collection.Map;
 
 /** A node of a cluster: the members that it knows, and the actors that it runs. */
 public final class ClusterView implements NodeView {
+    /** The names of singletons and entities in {@link #runs} begin with these words. */
+    public static final String SINGLETON = "singleton ";
+    public static final String ENTITY = "entity ";
+
     private final CurrentClusterState state;
     private final List<String> runs;
     private final Supplier<List<Object>> actors;
@@ -72,8 +76,8 @@ public final class ClusterView implements NodeView {
 
     /** Returns the running entities of cluster sharding, each as its type and id. */
     public List<String> entities() {
-        return runs.stream().filter(name -> name.startsWith(ClusterInvariants.ENTITY))
-                .map(name -> name.substring(ClusterInvariants.ENTITY.length())).toList();
+        return runs.stream().filter(name -> name.startsWith(ENTITY))
+                .map(name -> name.substring(ENTITY.length())).toList();
     }
 
     /** Returns the states of the running actors. */

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * other node was always reached by all of them or by none. The resolver may remove nodes that only some others reach.
  * It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
  */
-record MajoritySurvives(String id) implements Invariant {
+public record MajoritySurvives(String id) implements Invariant {
     /** The resolver's decision to remove all nodes of an unstable cluster. */
     private static final String UNSTABLE = "DownAll";
 

@@ -13,7 +13,11 @@ import java.util.Map;
  *
  * @param prefix the beginning of the names that are compared
  */
-record OneAtATime(String id, String prefix) implements Invariant {
+public record OneAtATime(String id, String prefix) implements Invariant {
+    /** The invariants for singletons and for entities. */
+    public static final List<Invariant> ALL = List.of(
+            new OneAtATime("one-singleton", ClusterView.SINGLETON), new OneAtATime("one-entity", ClusterView.ENTITY));
+
     @Override
     public Monitor newMonitor() {
         Map<Integer, List<String>> checked = new HashMap<>();

@@ -1,6 +1,6 @@
 package dev.heddle.examples.bugs;
 
-import dev.heddle.akka.cluster.ClusterInvariants;
+import dev.heddle.api.ClusterInvariants;
 import dev.heddle.api.Scenario;
 
 /**
