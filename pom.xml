@@ -30,6 +30,7 @@
     <module>aspects</module>
     <module>runner</module>
     <module>junit</module>
+    <module>akka</module>
     <module>aspects-pekko</module>
     <module>examples/pingpong</module>
     <module>examples/failover</module>
@@ -181,6 +182,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-aspects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-akka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -20,13 +20,6 @@
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-junit</artifactId>
-      <exclusions>
-        <!-- This module replaces it. -->
-        <exclusion>
-          <groupId>dev.heddle</groupId>
-          <artifactId>heddle-aspects</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -12,9 +12,11 @@
   <name>Heddle: JUnit 5</name>
 
   <dependencies>
+    <!-- Provided: users choose the adapter, with heddle-akka or heddle-pekko. Both have the API's classes. -->
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-aspects</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -63,7 +63,7 @@
     <!-- What the projects of the tests under src/it need, so that it is installed for them. -->
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-junit</artifactId>
+      <artifactId>heddle-akka</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,9 +13,11 @@
   <description>Runs a search and verifies, minimizes, explains and saves its finds.</description>
 
   <dependencies>
+    <!-- Provided: users choose the adapter, with heddle-akka or heddle-pekko. Both have the API's classes. -->
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-aspects</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -26,19 +26,13 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-aspects</artifactId>
+      <artifactId>heddle-akka</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-raft-invariants</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-junit</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -7,6 +7,6 @@ resolvers += "Heddle" at (baseDirectory.value / "../../target/repository").toURI
 
 libraryDependencies ++= Seq(
   "com.typesafe.akka" %% "akka-actor" % "2.6.21",
-  "dev.heddle" % "heddle-runner" % "0.1.0-SNAPSHOT" % Test,
+  "dev.heddle" % "heddle-akka" % "0.1.0-SNAPSHOT" % Test,
   "org.scalameta" %% "munit" % "1.1.1" % Test
 )

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-junit</artifactId>
+      <artifactId>heddle-akka</artifactId>
       <version>@project.version@</version>
       <scope>test</scope>
     </dependency>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-junit</artifactId>
+      <artifactId>heddle-akka</artifactId>
       <version>@project.version@</version>
       <scope>compile</scope>
     </dependency>
