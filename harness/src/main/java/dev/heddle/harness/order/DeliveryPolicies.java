@@ -23,8 +23,7 @@ public final class DeliveryPolicies {
             new Kind("pos", "a random priority for each message, drawn anew if it races with a delivered one",
                     Pos::new),
             new Kind("surw", "channels by their number of messages: all interleavings equally likely",
-                    Surw::new),
-            new Kind("delay", "the oldest message first, except for random delays", Delays::new));
+                    Surw::new));
 
     private DeliveryPolicies() {}
 }

@@ -110,23 +110,4 @@ class DeliveryPoliciesTest {
         }
         assertEquals(200, lonelyFirst, 50);
     }
-
-    @Test
-    void withoutDelaysTheOldestComesFirst() {
-        assertEquals(List.of("a1", "b1", "c1", "a2", "b2", "c2", "a3", "b3", "c3", "a4", "b4", "c4"),
-                drain(busy(NetworkKind.FIFO), new Delays(new Rng(1), 0)));
-    }
-
-    @Test
-    void delayedChannelGoesAfterAllPendingMessages() {
-        Bench bench = Bench.up(3, NetworkKind.FIFO);
-        Message first = bench.send("n1", "n2", "a");
-        bench.send("n1", "n2", "b");
-        Message second = bench.send("n2", "n3", "c");
-        Delays order = new Delays(new Rng(1), 1);
-        assertTrue(order.chose(bench.world, first));
-        assertTrue(order.key(first) > order.key(second));
-        Message later = bench.send("n3", "n1", "d");
-        assertTrue(order.key(first) <= order.key(later));
-    }
 }
