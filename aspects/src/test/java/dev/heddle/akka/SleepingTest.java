@@ -3,9 +3,6 @@ package dev.heddle.akka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.heddle.harness.run.RunOptions;
-import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -116,8 +113,7 @@ class SleepingTest {
 
     @Test
     void aTimerThatIsDueMeanwhileIsHandledAfterwards() {
-        RunOptions ordered = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.ORDERED);
-        try (Rig rig = Rig.of("Sleeping", "timeout", ordered).run(Script.start().command("nap").fire().fire())) {
+        try (Rig rig = run("timeout", Script.start().command("nap").fire().fire())) {
             assertEquals(List.of("awake", "late"), rig.responses());
         }
     }

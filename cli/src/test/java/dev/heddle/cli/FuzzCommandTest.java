@@ -385,9 +385,9 @@ class FuzzCommandTest {
     @Test
     void targetOptionsAreRecorded() throws IOException {
         fuzz("--target-option", "polite=very", "--bug", ToyTargets.GREEDY, "--seed", "5", "--nodes", "3", "--timing",
-                "ordered");
+                "simulated");
         String schedule = found("toy-greedy-45-5");
-        assertTrue(schedule.contains("target-options: polite=very\ntiming: ordered\n"), schedule);
+        assertTrue(schedule.contains("target-options: polite=very\ntiming: simulated\n"), schedule);
         assertTrue(schedule.contains("nodes: 3\n"), schedule);
     }
 

@@ -59,7 +59,7 @@ class UsageTest {
         "fuzz toy --invariant fairshare       | unknown invariant 'fairshare'; did you mean fair-share?",
         "fuzz toy --invariant                 | missing required parameter for option '--invariant'",
         "fuzz toy --network tcp               | unknown network 'tcp'",
-        "fuzz toy --timing odered             | unknown timing 'odered'; did you mean ordered?",
+        "fuzz toy --timing simulatd           | unknown timing 'simulatd'; did you mean simulated?",
         "fuzz toy --faults crsh               | unknown fault 'crsh'; did you mean crash?",
         "fuzz toy --invariant durability      | unknown invariant 'durability'",
         "fuzz toy --weights crash=1           | the fault 'crash' is off; switch it on with --faults crash",

@@ -68,16 +68,11 @@ final class PendingList {
         timers.sort(Comparator.comparing(Timer::owner, BY_NODE)
                 .thenComparingLong(Timer::deadlineNanos)
                 .thenComparing(timer -> timer.toEvent().line()));
-        List<Timer> choices = new ArrayList<>(world.expired());
-        for (int i = 0; i < world.timerCount(); i++) {
-            choices.add(world.timer(i));
-        }
         for (Timer timer : timers) {
             long millis = (timer.deadlineNanos() - world.nowNanos()) / NANOS_PER_MILLI;
             String due = world.simulated() ? due(timer) : millis > 0 ? "due in " + millis + " ms" : "due";
             add("timers", (Handover) timer.toEvent(), timer.expired() ? "expired" : due,
-                    !choices.contains(timer) ? "others are due first"
-                            : timer.mayFire() ? "" : "other messages come first");
+                    timer.mayFire() ? "" : "other messages come first");
         }
     }
 

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.debugger.Counters;
 import dev.heddle.debugger.TestDebugger;
-import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,18 +78,6 @@ class CommandsTest {
         assertTrue(udp.say("pending").contains("cut: n1 -> n2"));
         assertTrue(udp.say("heal all", "crash n2", "pending").contains("   1  Count{1} #1  (waits: n2 is down)"));
         assertTrue(udp.refused("deliver 1").contains("is not possible now: n2 is down"));
-    }
-
-    @Test
-    void laterTimersAreBlockedInOrderedTiming() {
-        Header ordered = Header.of("counters", 3, 7).withTiming(Timing.ORDERED);
-        TestDebugger inOrder = new TestDebugger(Counters.upTo(100), "boot n1\nboot n2\n", ordered);
-        assertEquals("""
-                timers
-                   1  fire n1 tick #1  due in 50 ms
-                   2  fire n2 tick #1  due in 50 ms  (waits: others are due first)\
-                """, inOrder.say("goto 2", "pending").replaceFirst("(?s).*(?=timers)", ""));
-        assertTrue(inOrder.refused("fire 2").contains("is not possible now: others are due first"));
     }
 
     @ParameterizedTest

@@ -14,8 +14,6 @@ public record Timing(Model model, Latency latency) {
     public enum Model {
         /** Messages may take any time, and timers may fire at any time. */
         ASYNCHRONOUS,
-        /** Messages may take any time; timers fire in the order of their deadlines. Only old schedules use it. */
-        ORDERED,
         /** Messages take an ordinary latency, timers fire when they are due, and the earliest event happens next. */
         SIMULATED;
 
@@ -26,7 +24,6 @@ public record Timing(Model model, Latency latency) {
     }
 
     public static final Timing ASYNCHRONOUS = new Timing(Model.ASYNCHRONOUS, Latency.DATACENTER);
-    public static final Timing ORDERED = new Timing(Model.ORDERED, Latency.DATACENTER);
     public static final Timing SIMULATED = new Timing(Model.SIMULATED, Latency.DATACENTER);
 
     /** Returns the names of all models. */

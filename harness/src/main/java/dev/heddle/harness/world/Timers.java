@@ -7,27 +7,18 @@ import java.util.List;
 
 /** The armed timers. Their order is the same in every run, but has no meaning. */
 final class Timers {
-    private final boolean ordered;
     private Timer[] armed = new Timer[32];
     private int size;
     private final List<Timer> expired = new ArrayList<>();
     private final List<Timer> expiredToRead = Collections.unmodifiableList(expired);
 
-    /** @param ordered true if only the timer that is due first may fire */
-    Timers(boolean ordered) {
-        this.ordered = ordered;
+    /** Returns the number of armed timers. */
+    int size() {
+        return size;
     }
 
-    /** Returns the number of timers that may fire now. */
-    int choices() {
-        if (!ordered) {
-            return size;
-        }
-        return expired.isEmpty() ? Math.min(1, size) : earliest() == null ? 0 : 1;
-    }
-
-    Timer choice(int i) {
-        return ordered ? earliest() : armed[i];
+    Timer get(int i) {
+        return armed[i];
     }
 
     /** Returns all armed timers. */
@@ -40,11 +31,11 @@ final class Timers {
         return expiredToRead;
     }
 
-    /** Returns the timers of an endpoint that may fire now or have expired. */
-    List<Timer> choicesOf(String owner) {
+    /** Returns the timers of an endpoint that are armed or have expired. */
+    List<Timer> of(String owner) {
         List<Timer> found = new ArrayList<>();
-        for (int i = 0; i < choices(); i++) {
-            Timer timer = choice(i);
+        for (int i = 0; i < size; i++) {
+            Timer timer = armed[i];
             if (timer.owner().name().equals(owner)) {
                 found.add(timer);
             }

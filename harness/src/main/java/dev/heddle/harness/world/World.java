@@ -9,7 +9,6 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,7 +31,7 @@ public final class World implements Cluster {
     private final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
-    private final Timers timers;
+    private final Timers timers = new Timers();
     private final PendingEvents pendingEvents;
     private final FairEnd fairEnd;
     private final Port port;
@@ -47,7 +46,6 @@ public final class World implements Cluster {
         nodes = new NodeSet(options.nodes());
         failures = new FailureTracker(nodes);
         context = new StepContext(options.timing().simulated());
-        timers = new Timers(options.timing().model() == Timing.Model.ORDERED);
         network = new Network(options.network(), nodes.all().size());
         pendingEvents = new PendingEvents(options, network, timers, history, failures, context);
         fairEnd = new FairEnd(nodes.all(), pendingEvents);
@@ -145,14 +143,14 @@ public final class World implements Cluster {
         return network.active(i);
     }
 
-    /** Returns the number of timers that may fire now. */
+    /** Returns the number of armed timers. */
     public int timerCount() {
-        return timers.choices();
+        return timers.size();
     }
 
-    /** Returns the i-th timer that may fire now, in an order that is the same in every run. */
+    /** Returns the i-th armed timer, in an order that is the same in every run. */
     public Timer timer(int i) {
-        return timers.choice(i);
+        return timers.get(i);
     }
 
     /** Returns the expired timers whose messages are still waiting, in the order of their expiry. */
@@ -304,9 +302,9 @@ public final class World implements Cluster {
         return endpoints.channel(from, to);
     }
 
-    /** Returns the timers of an endpoint that may fire now or have expired. */
+    /** Returns the timers of an endpoint that are armed or have expired. */
     public List<Timer> timersOf(String owner) {
-        return timers.choicesOf(owner);
+        return timers.of(owner);
     }
 
     /** Returns the client with a name. Creates it if it does not exist. */

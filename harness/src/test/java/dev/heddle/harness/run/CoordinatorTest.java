@@ -13,7 +13,6 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategies;
@@ -26,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CoordinatorTest {
     private static final RunOptions FIFO = RunOptions.on(NetworkKind.FIFO);
@@ -127,9 +126,9 @@ class CoordinatorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FIFO, asynchronous", "UDP, asynchronous", "FIFO, ordered", "UDP, ordered"})
-    void reusedAndFreshSystemsGiveTheSameTraces(NetworkKind network, Timing timing) {
-        RunOptions options = RunOptions.on(network).withTiming(timing).withMaxDeliveries(100);
+    @EnumSource(NetworkKind.class)
+    void reusedAndFreshSystemsGiveTheSameTraces(NetworkKind network) {
+        RunOptions options = RunOptions.on(network).withMaxDeliveries(100);
         List<String> reused = traces(options.withFreshSystems(false));
         assertEquals(reused, traces(options.withFreshSystems(true)));
         assertTrue(reused.size() > 1000);

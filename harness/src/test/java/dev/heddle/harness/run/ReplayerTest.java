@@ -12,7 +12,6 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
@@ -26,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplayerTest {
@@ -48,10 +47,10 @@ class ReplayerTest {
 
     /** A schedule that is saved, parsed and replayed produces identical events and an identical trace. */
     @ParameterizedTest
-    @CsvSource({"FIFO, asynchronous", "UDP, asynchronous", "FIFO, ordered", "UDP, ordered"})
-    void foundScheduleReplaysExactly(NetworkKind network, Timing timing) throws ScheduleException {
+    @EnumSource(NetworkKind.class)
+    void foundScheduleReplaysExactly(NetworkKind network) throws ScheduleException {
         ToyTarget target = ToyTarget.of(3, Bug.FORGETS);
-        RunOptions options = RunOptions.on(network).withTiming(timing).withMaxDeliveries(200);
+        RunOptions options = RunOptions.on(network).withMaxDeliveries(200);
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), -1, Set.copyOf(Faults.ALL),
                 Map.of("crash-point", 0.2, "exception", 0.1, "storage", 0.1, "skew", 0.1, "corrupt", 0.1));
@@ -64,7 +63,7 @@ class ReplayerTest {
                         seed,
                         Strategies.all().get(0).create(settings, new Rng(seed)),
                         new TraceWriter(found::add));
-                Header header = Header.of("toy", 3, seed).withNetwork(network).withTiming(timing);
+                Header header = Header.of("toy", 3, seed).withNetwork(network);
                 Schedule schedule = new Schedule(header, coordinator.world().history().events());
                 String text = ScheduleFormat.write(schedule);
                 all.append(text);

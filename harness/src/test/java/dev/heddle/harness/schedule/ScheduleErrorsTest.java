@@ -110,7 +110,7 @@ class ScheduleErrorsTest {
     @Test
     void unknownHeaderValue() {
         refused(HEAD.replace("fifo", "tcp") + "\n", "4: 'network: tcp' is not one of fifo, udp");
-        refused(HEAD + "timing: late\n\n", "6: timing: 'late' is not one of asynchronous, ordered, simulated");
+        refused(HEAD + "timing: late\n\n", "6: timing: 'late' is not one of asynchronous, simulated");
         refused(HEAD.replace("seed: 7", "seed: x") + "\n", "5: 'seed: x' is not a whole number");
     }
 

@@ -29,7 +29,6 @@ class ScheduleFormatTest {
             seed: -7
             bugs: raft-45 raft-46
             target-options: checkquorum prevote=on
-            timing: ordered
             invariants: election-safety log-matching
             check-every: 3
             violation: election-safety
@@ -46,7 +45,7 @@ class ScheduleFormatTest {
         options.put("checkquorum", "");
         return new Schedule(
                 new Header(
-                        "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ORDERED,
+                        "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ASYNCHRONOUS,
                         new Checks(List.of("election-safety", "log-matching"), 3), "election-safety"),
                 List.of(
                         new Boot("n1"),
@@ -139,7 +138,7 @@ class ScheduleFormatTest {
                 rng.nextLong(),
                 bugs,
                 options,
-                rng.chance(0.5) ? Timing.ASYNCHRONOUS : Timing.ORDERED,
+                Timing.ASYNCHRONOUS,
                 Checks.DEFAULT,
                 NastyTexts.draw(rng));
         List<Event> events = new ArrayList<>();

@@ -93,16 +93,6 @@ class FindingTest {
         assertNull(resolve(LENIENT, "drop n1 -> n2 a #1", bench));
     }
 
-    @Test
-    void inOrderedTimingOnlyTheEarliestTimerIsPossible() {
-        Bench bench = new Bench(2, NetworkKind.FIFO, Timing.ORDERED);
-        bench.boot();
-        bench.arm("n1", "late", 200);
-        bench.arm("n2", "early", 100);
-        assertNull(resolve(LENIENT, "fire n1 late #1", bench));
-        assertNotNull(resolve(STRICT, "fire n2 early #1", bench));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"drop", "duplicate"})
     void networkFaultsSpareLocalAndLosslessMessages(String verb) {

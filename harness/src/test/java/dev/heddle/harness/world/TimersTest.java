@@ -34,29 +34,6 @@ class TimersTest {
     }
 
     @Test
-    void orderedTimingFiresByDeadlineThenArmingOrder() {
-        Bench bench = bench(Timing.ORDERED);
-        bench.arm("n1", "c", START + 300);
-        bench.arm("n2", "a", START + 100);
-        bench.arm("n1", "b", START + 100);
-        bench.arm("n1", "z", START + 50);
-        while (bench.world.timerCount() > 0) {
-            assertEquals(1, bench.world.timerCount());
-            bench.apply(bench.world.timer(0));
-        }
-        assertEquals(List.of("n1 z", "n2 a", "n1 b", "n1 c"), bench.log);
-    }
-
-    @Test
-    void orderedTimingEnablesOnlyTheNodeWithTheEarliestTimer() {
-        Bench bench = bench(Timing.ORDERED);
-        ToyTimer first = bench.arm("n1", "a", START + 100);
-        bench.arm("n2", "b", START + 200);
-        assertEquals(List.of(first), bench.world.timersOf("n1"));
-        assertEquals(List.of(), bench.world.timersOf("n2"));
-    }
-
-    @Test
     void aCancelledTimerIsGone() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
         ToyTimer alarm = bench.arm("n1", "a", START);
