@@ -1,5 +1,6 @@
 package dev.heddle.akka.command;
 
+import dev.heddle.harness.schedule.ClassFields;
 import dev.heddle.harness.schedule.StableText;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -8,7 +9,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -41,14 +41,16 @@ final class ObjectShape {
         boolean inner = Stream.of(type.getDeclaredFields()).anyMatch(
                 field -> field.isSynthetic() && field.getName().matches("this\\$.*|\\$outer"));
         this.type = type;
-        List<Field> own = fields(type, false);
+        // A lazy value is not needed to build an object, and would make equal objects differ.
+        List<Field> all = ClassFields.of(type).stream().filter(field -> !ClassFields.isLazy(field)).toList();
+        List<Field> own = all.stream().filter(field -> field.getDeclaringClass() == type).toList();
         Constructor<?> constructor =
                 type.isRecord() || Product.class.isAssignableFrom(type) ? primaryConstructor(type, own) : null;
         primary = constructor == null ? null : handle(constructor);
         empty = constructor == null ? emptyConstructor(type) : null;
-        fields = constructor == null ? fields(type, true) : own.subList(0, constructor.getParameterCount());
+        fields = constructor == null ? all : own.subList(0, constructor.getParameterCount());
         names = fields.stream().map(Field::getName).toList();
-        types = fields.stream().map(ObjectShape::declaredType).toList();
+        types = fields.stream().map(ClassFields::declaredType).toList();
         if (inner || type.isHidden() || type.isAnonymousClass() || Modifier.isAbstract(type.getModifiers())
                 || type.getModule().isNamed() || !fields.stream().allMatch(Field::trySetAccessible)) {
             throw new IllegalArgumentException((type.isHidden() ? "a lambda" : type.getName().replaceFirst(".*\\.", ""))
@@ -67,11 +69,9 @@ final class ObjectShape {
     }
 
     Object value(Object object, int field) {
-        try {
-            return object.getClass() == type ? fields.get(field).get(object) : ((Product) object).productElement(field);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
+        return object.getClass() == type
+                ? ClassFields.value(fields.get(field), object)
+                : ((Product) object).productElement(field);
     }
 
     /** @throws IllegalArgumentException if the constructor throws an exception */
@@ -90,31 +90,6 @@ final class ObjectShape {
             throw new IllegalArgumentException(ClassNames.simpleName(type) + " rejected its arguments: "
                     + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()), e);
         }
-    }
-
-    /** Returns the fields that hold an object's value, inherited ones first. */
-    private static List<Field> fields(Class<?> type, boolean inherited) {
-        List<Field> fields = new ArrayList<>();
-        for (Class<?> c = type; c == type || inherited && c != Object.class && c != null; c = c.getSuperclass()) {
-            fields.addAll(0, Stream.of(c.getDeclaredFields()).filter(field -> !field.isSynthetic() && !isLazy(field)
-                    && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0).toList());
-        }
-        return fields;
-    }
-
-    private static Type declaredType(Field field) {
-        try {
-            return field.getGenericType();
-        } catch (RuntimeException | LinkageError invalid) {
-            return field.getType(); // Java cannot read all signatures that Scala writes.
-        }
-    }
-
-    /** Returns true for a lazy value of Scala, which is computed on first use, and for the flags of such values. */
-    private static boolean isLazy(Field field) {
-        String name = field.getName();
-        return name.startsWith("bitmap$") || name.contains("$lzy")
-                || hasMethod(field.getDeclaringClass(), name + "$lzycompute");
     }
 
     private static boolean hasMethod(Class<?> type, String name, Class<?>... parameters) {

@@ -1,10 +1,13 @@
 package dev.heddle.harness.schedule;
 
+import static dev.heddle.harness.schedule.ClassFields.mayBeCache;
+import static dev.heddle.harness.schedule.ClassFields.name;
+import static dev.heddle.harness.schedule.ClassFields.value;
+
 import dev.heddle.harness.schedule.Parts.Form;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,19 +52,6 @@ final class Fields {
         return OF_APPLICATION.get(type);
     }
 
-    /** Returns the name in the source: Scala puts {@code shop$Bank$$} before the names of some private fields. */
-    private static String name(Field field) {
-        return field.getName().replaceFirst("^.+\\$\\$(?=.)", "");
-    }
-
-    static Object value(Field field, Object object) {
-        try {
-            return field.get(object);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     private static Form form(Class<?> type, Field[] fields) {
         List<String> labels = Stream.of(fields).map(field -> name(field) + "=").toList();
         BitSet caches = new BitSet();
@@ -78,27 +68,9 @@ final class Fields {
                 : new Form(simple + "{", ", ", "}", labels, false, caches);
     }
 
+    /** Returns the fields that are part of an object's value. Volatile fields are not. */
     private static List<Field> all(Class<?> type) {
-        List<Field> all = new ArrayList<>();
-        for (Class<?> c = type; c != null && c != Object.class && c != Record.class; c = c.getSuperclass()) {
-            all.addAll(0, Stream.of(c.getDeclaredFields()).filter(Fields::isValue).toList());
-        }
-        return all;
-    }
-
-    /** Returns false for fields that are no part of the value, such as the reference to an enclosing actor. */
-    private static boolean isValue(Field field) {
-        int others = Modifier.STATIC | Modifier.TRANSIENT | Modifier.VOLATILE;
-        return (field.getModifiers() & others) == 0 && !field.isSynthetic();
-    }
-
-    /** Returns true for a field that only its class can set, such as a hash that is computed on first use. */
-    private static boolean mayBeCache(Field field) {
-        String name = field.getName();
-        Set<String> setters = Set.of("set" + name.toLowerCase(), name.toLowerCase(), name.toLowerCase() + "_$eq");
-        return Modifier.isPrivate(field.getModifiers()) && !Modifier.isFinal(field.getModifiers())
-                && Stream.of(field.getDeclaringClass().getDeclaredMethods()).noneMatch(
-                        method -> method.getParameterCount() == 1 && setters.contains(method.getName().toLowerCase()));
+        return ClassFields.of(type).stream().filter(field -> !Modifier.isVolatile(field.getModifiers())).toList();
     }
 
     static boolean areFinal(Class<?> type) {

@@ -57,7 +57,7 @@ public final class ObjectText {
      */
     public static void fields(Object object, boolean changing, BiConsumer<String, Object> field) {
         Fields.of(object.getClass()).forEach((known, name) -> {
-            Object value = Fields.value(known, object);
+            Object value = ClassFields.value(known, object);
             ObjectType type = ObjectType.of(value);
             boolean fixed = Modifier.isFinal(known.getModifiers()) && type.isConstant();
             if (type.isData() && !(changing && fixed)) {
