@@ -22,6 +22,7 @@
     <module>harness</module>
     <module>raft-target</module>
     <module>invariants</module>
+    <module>raft-invariants</module>
     <module>minimizer</module>
     <module>report</module>
     <module>debugger</module>
@@ -30,6 +31,7 @@
     <module>aspects</module>
     <module>runner</module>
     <module>junit</module>
+    <module>akka</module>
     <module>aspects-pekko</module>
     <module>examples/pingpong</module>
     <module>examples/failover</module>
@@ -165,6 +167,11 @@
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
+        <artifactId>heddle-raft-invariants</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
         <artifactId>heddle-minimizer</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -181,6 +188,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-aspects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-akka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
