@@ -30,4 +30,11 @@ class StableTextTest {
                 broken.getClass().getName() + "{toString threw java.lang.IllegalStateException}",
                 StableText.of(broken));
     }
+
+    @Test
+    void removesTheHashesOfClassLoaders() {
+        assertEquals("Ping is in unnamed module of loader 'my app'; Pong is in unnamed module of loader a.Loader)",
+                StableText.of("Ping is in unnamed module of loader 'my app' @49d1f1f1;"
+                        + " Pong is in unnamed module of loader a.Loader @1)"));
+    }
 }
