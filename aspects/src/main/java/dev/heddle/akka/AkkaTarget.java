@@ -8,6 +8,7 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
@@ -17,6 +18,8 @@ import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A target of the engine that consists of Akka actors. */
 public final class AkkaTarget implements Target {
@@ -93,12 +96,18 @@ public final class AkkaTarget implements Target {
 
     @Override
     public List<Invariant> invariants() {
-        return GeneralInvariants.addedTo(definition.invariants());
+        return invariants(false).toList();
     }
 
+    /** Includes the invariants that the scenario skips, so that users can still select them. */
     @Override
     public List<Invariant> optionalInvariants() {
-        return definition.optionalInvariants();
+        return Stream.concat(definition.optionalInvariants().stream(), invariants(true)).toList();
+    }
+
+    private Stream<Invariant> invariants(boolean skipped) {
+        return GeneralInvariants.addedTo(definition.invariants()).stream()
+                .filter(invariant -> definition.skipped().contains(invariant.id()) == skipped);
     }
 
     @Override
@@ -129,6 +138,12 @@ public final class AkkaTarget implements Target {
     @Override
     public int settleMillis() {
         return Math.toIntExact(definition.settles().toMillis());
+    }
+
+    @Override
+    public Predicate<Cluster> newReadiness() {
+        Predicate<Cluster> ready = definition.newReadiness();
+        return ready == null ? null : cluster -> Hooks.call("readyWhen", () -> ready.test(cluster));
     }
 
     @Override

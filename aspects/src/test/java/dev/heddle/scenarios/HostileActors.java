@@ -5,6 +5,7 @@ import akka.actor.ActorRef;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
+import akka.actor.typed.javadsl.Receive;
 import akka.pattern.Patterns;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
@@ -259,6 +260,9 @@ public final class HostileActors {
         add("throws without a stack", () -> {
             throw new Bare("bare");
         });
+        add("throws what cannot be logged", () -> {
+            throw new Mute();
+        });
         add("throws two exceptions that cause each other", () -> {
             Exception first = new Exception("first");
             Exception second = new Exception("second", first);
@@ -302,6 +306,15 @@ public final class HostileActors {
 
         Bare(String message) {
             super(message, null, true, false);
+        }
+    }
+
+    private static final class Mute extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.examples.Bundled;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
@@ -29,6 +30,12 @@ class VerdictsTest {
     }
 
     @Test
+    void anActorThatStopsItselfIsNoFault() {
+        assertInstanceOf(Outcome.Violated.class, Bundled.of(StopsForGood.class.getName())
+                .replay("at 0s command c1 -> n1 go", "at 1s command c1 -> n1 go", "at 2s settle 5s"));
+    }
+
+    @Test
     void anAcknowledgedCommandThatACrashLosesIsReported() {
         Bundled.of(Notebook.class.getName(), Notebook.LATE_SYNC).breaks("acknowledged-commands-survive", SEEDS, 200);
     }
@@ -38,6 +45,18 @@ class VerdictsTest {
         Bundled cache = Bundled.of(ExpiringCache.class.getName());
         assertInstanceOf(Outcome.Violated.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 60s"));
         assertInstanceOf(Outcome.Passed.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 6s"));
+    }
+
+    @Test
+    void eachPropertyHasItsOwnDeadline() {
+        for (String hasty : SlowStore.HASTY) {
+            Outcome outcome = Bundled.of(SlowStore.class.getName(), hasty)
+                    .replay("at 0s command c1 -> n1 write", "at 0s command c1 -> n1 sync", "at 1s settle 120s");
+            Violation violation = assertInstanceOf(Outcome.Violated.class, outcome, hasty).violation();
+            assertEquals(hasty, violation.invariant());
+            assertTrue(violation.detail().endsWith("after faults stop)"), violation.detail());
+        }
+        Bundled.of(SlowStore.class.getName()).isSilent(20);
     }
 
     @Test
@@ -60,6 +79,12 @@ class VerdictsTest {
     @Test
     void aMessageThatSharesItsSendersListIsReported() {
         Bundled.of(Basket.class.getName(), Basket.SHARED).breaks("no-changed-message", SEEDS, 20);
+    }
+
+    @Test
+    void aThreadSafeHandleMayBeSharedOnlyWithinANode() {
+        Bundled.of(SharedCounter.class.getName()).isSilent(20);
+        Bundled.of(SharedCounter.class.getName(), SharedCounter.REMOTE).find("no-changed-message", 1, 20);
     }
 
     /** The receiver changes each message that it gets, and the schedule still shows what was sent. */

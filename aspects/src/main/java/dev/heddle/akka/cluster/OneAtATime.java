@@ -19,6 +19,11 @@ public record OneAtATime(String id, String prefix) implements Invariant {
             new OneAtATime("one-singleton", ClusterView.SINGLETON), new OneAtATime("one-entity", ClusterView.ENTITY));
 
     @Override
+    public boolean builtIn() {
+        return true;
+    }
+
+    @Override
     public Monitor newMonitor() {
         Map<Integer, List<String>> checked = new HashMap<>();
         return (cluster, acted) -> {

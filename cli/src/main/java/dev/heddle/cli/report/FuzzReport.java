@@ -1,10 +1,12 @@
 package dev.heddle.cli.report;
 
+import dev.heddle.harness.fuzz.Extent;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.SavedFind;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("deliveries", tally().deliveries())
                 .put("seconds", Json.rounded(seconds()))
                 .put("deliveriesPerSecond", deliveriesPerSecond())
+                .put("virtualTime", virtualTime())
+                .put("endedBy", endedBy())
                 .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
                 .put("rejected", primary == null ? null : rejected(primary))
                 .put("found", primary == null ? null : found(primary, new Json()))
@@ -38,13 +42,28 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("report", result.report());
     }
 
+    private Json virtualTime() {
+        Extent extent = tally().extent();
+        return new Json()
+                .put("totalSeconds", extent.totalMillis() / 1e3)
+                .put("meanSeconds", extent.meanMillis() / 1e3)
+                .put("shortestSeconds", extent.shortestMillis() / 1e3)
+                .put("longestSeconds", extent.longestMillis() / 1e3);
+    }
+
+    private Json endedBy() {
+        Json counts = new Json();
+        tally().extent().ends().forEach((end, count) -> counts.put(end.id(), count));
+        return counts;
+    }
+
     /** Returns the counts of all executions. */
     Tally tally() {
         return result.campaign().tally();
     }
 
     public int exit() {
-        return interrupted ? ExitCode.INTERRUPTED : result.primary().map(SavedFind::exit).orElse(ExitCode.OK);
+        return interrupted ? ExitCode.INTERRUPTED : result.exit();
     }
 
     /** Returns the error message, or null. */
@@ -91,18 +110,15 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add("interrupted; what was found so far is saved");
         }
         if (result.finds().isEmpty()) {
-            lines.add((interrupted ? "nothing was found: " : "no violation: ") + effort());
+            lines.add((exit() == ExitCode.OK ? "no violation: " : "nothing was found: ") + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
                         + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
             }
-            if (!result.unchecked().clauses().isEmpty()) {
-                lines.add("not checked: " + String.join("; ", result.unchecked().clauses()));
-            }
         } else {
             lines.add(effort());
         }
-        lines.addAll(result.undecided());
+        lines.addAll(result.reach());
         if (tally().coverage() != null) {
             lines.addAll(coverage().lines());
         }
@@ -127,14 +143,11 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .toList();
     }
 
-    /** Returns the errors of the scenario's own code. */
+    /** Returns the mistakes in the scenario or the settings. An interrupted search may have checked nothing yet. */
     public List<String> errors() {
-        return result.finds().stream()
-                .filter(find -> find.error() != null)
-                .map(find -> find.error().getMessage() + (find.schedule() == null
-                        ? ""
-                        : "; the schedule so far is " + text(find.schedule())))
-                .toList();
+        return interrupted && result.finds().isEmpty()
+                ? List.of()
+                : result.mistakes().stream().map(UsageException::getMessage).toList();
     }
 
     /** Describes a find before minimization. */
@@ -148,6 +161,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         }
         lines.add(find.violation().headline());
         lines.add(place(find));
+        find.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
         switch (find.verification().status()) {
             case DIVERGED -> lines.add("  NOT VERIFIED: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The facts that {@link ObjectText} needs about a class: how to read its contents, and whether it is mutable. */
 final class ObjectType {
@@ -27,10 +29,19 @@ final class ObjectType {
     private static final Form ENTRY = new Form("", "=", "");
     private static final Form EMPTY_OPTIONAL = new Form("Optional.empty", "", "");
     private static final Form OPTIONAL = new Form("Optional[", "", "]");
+    /** The beginnings of the names of classes that threads may share. */
+    private static final List<String> THREAD_SAFE = List.of(
+            "java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent.");
+
     private static final ClassValue<ObjectType> TYPES = new ClassValue<>() {
         @Override
         protected ObjectType computeValue(Class<?> type) {
-            return new ObjectType(type);
+            try {
+                return new ObjectType(type);
+            } catch (LinkageError unreadable) {
+                // The type of a field or parameter is not on the class path, so treat the class as having only a text.
+                return get(String.class);
+            }
         }
     };
 
@@ -39,6 +50,7 @@ final class ObjectType {
     private final boolean constant;
     private final boolean fixed;
     private final boolean data;
+    private final boolean threadSafe;
     /** True if {@code toString} is handwritten. For records and case classes, null until first use. */
     private Boolean ownText;
 
@@ -50,6 +62,8 @@ final class ObjectType {
         constant = contents == null ? !isMutableValue(type) : value && Fields.areConstant(type);
         fixed = constant || (value ? Fields.areFinal(type) : isImmutableCollection(type));
         data = contents != null || type == Void.class || Comparable.class.isAssignableFrom(type);
+        threadSafe = !type.isEnum() && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .anyMatch(c -> THREAD_SAFE.stream().anyMatch(c.getName()::startsWith));
         ownText = type.isRecord() || ScalaParts.isProduct(type) ? null : (Boolean) declaresText(type);
     }
 
@@ -62,6 +76,11 @@ final class ObjectType {
         return data;
     }
 
+    /** Returns true if the class is made for changes by several threads. */
+    boolean isThreadSafe() {
+        return threadSafe;
+    }
+
     /** Returns true if the class is deeply immutable. */
     boolean isConstant() {
         return constant;
@@ -72,27 +91,43 @@ final class ObjectType {
         return fixed;
     }
 
+    /** Returns the parts of an object, or null if the class has none or reading them fails. */
     Parts parts(Object object) {
-        return contents == null ? null : contents.apply(object);
+        try {
+            return contents == null ? null : contents.apply(object);
+        } catch (Throwable unreadable) {
+            StableText.passOn(unreadable);
+            return null;
+        }
     }
 
-    /** Returns the result of {@code toString}, or null if the text must be built from the object's parts. */
+    /** Returns the result of {@code toString}, or null if the text should be built from the object's parts. */
     String ownText(Object object) {
         if (contents == null) {
             return object instanceof Future<?> || object instanceof CompletionStage<?> ? "Future" : text(object);
         }
-        if (ownText == null) {
-            ownText = !text(object).equals(parts(object).generatedText());
-        }
-        String text = ownText ? text(object) : null;
+        String text = hasOwnText(object) ? text(object) : null;
         return text == null || text.indexOf('@') >= 0 && !StableText.of(text).equals(text) ? null : text;
     }
 
+    private boolean hasOwnText(Object object) {
+        if (ownText == null) {
+            try {
+                ownText = !contents.apply(object).generatedText().equals(object.toString());
+            } catch (Throwable unreadable) {
+                // This object tells nothing about its class. Its parts are shown as far as they can be read.
+                StableText.passOn(unreadable);
+                return false;
+            }
+        }
+        return ownText;
+    }
+
     /** Calls the object's {@code toString}. */
-    private static String text(Object object) {
+    static String text(Object object) {
         try {
             String text = String.valueOf(object);
-            return text == null ? "null" : text;
+            return text == null ? "null" : BareHashes.replaced(text, object);
         } catch (Throwable e) {
             StableText.passOn(e);
             return object.getClass().getName() + "{toString threw " + e.getClass().getName() + "}";

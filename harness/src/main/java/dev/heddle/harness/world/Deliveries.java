@@ -77,10 +77,7 @@ final class Deliveries {
             pending.delivered = true;
             context.countDelivery(pending.isInternal());
             if (pending instanceof Message message) {
-                String changed = message.changedText();
-                if (changed != null) {
-                    failures.changed(message, changed);
-                }
+                failures.delivers(message);
             }
         }
         context.begin(pending.receiver(), pending);

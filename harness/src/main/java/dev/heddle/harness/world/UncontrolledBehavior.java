@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.UnreadableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +16,29 @@ import java.util.stream.Stream;
  */
 public record UncontrolledBehavior(String what, String remedy, Throwable culprit) {
     private static final int MAX_LINES = 200;
+
+    public UncontrolledBehavior {
+        culprit = UnreadableException.unlessReadable(culprit);
+    }
+
+    /** The stack of a thread that does not return. */
+    public static final class HangingThread extends Throwable {
+        private static final long serialVersionUID = 1L;
+
+        public HangingThread(Thread thread) {
+            setStackTrace(thread.getStackTrace());
+        }
+
+        @Override
+        public String toString() {
+            return "the thread that hangs";
+        }
+    }
+
+    /** Returns true if a thread is still running the code that is to blame. */
+    public boolean hangs() {
+        return culprit instanceof HangingThread;
+    }
 
     /** Returns the stack trace of the behavior, one frame a line. */
     public List<String> stack() {

@@ -37,6 +37,7 @@ public final class World implements Cluster {
     private final Network network;
     private final Timers timers = new Timers();
     private final Preemptions preemptions = new Preemptions(this);
+    private final Readiness readiness;
     private final FairEnd fairEnd;
     private final Port port;
     private final Views views = new Views();
@@ -53,6 +54,7 @@ public final class World implements Cluster {
         network = new Network(options.network(), nodes.all().size());
         pendingEvents = new PendingEvents(options, network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
+        readiness = new Readiness(context, nodes.all());
         fairEnd = new FairEnd(nodes.all(), pendingEvents);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);
         reset(0);
@@ -73,6 +75,7 @@ public final class World implements Cluster {
         nodes.wipe(endpoints, seed);
         fairEnd.clear();
         context.reset(seed);
+        readiness.set(true);
         failures.clear();
         preemptions.clear();
         startedFirst = 0;
@@ -81,11 +84,7 @@ public final class World implements Cluster {
 
     /** Stops every node that is up without recording it. Call {@link #reset} afterwards. */
     public void stopAll() {
-        for (Node node : nodes.all()) {
-            if (node.up()) {
-                crash(node);
-            }
-        }
+        nodes.all().stream().filter(Node::up).forEach(this::crash);
         views.forget();
         system.reset();
     }
@@ -191,6 +190,10 @@ public final class World implements Cluster {
     /** Returns the simulated time, or null in other models. */
     public SimulatedTime time() {
         return pendingEvents.time();
+    }
+
+    public Readiness readiness() {
+        return readiness;
     }
 
     public FairEnd fairEnd() {

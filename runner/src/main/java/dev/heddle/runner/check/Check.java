@@ -50,6 +50,7 @@ public final class Check {
     private List<String> bugs = List.of();
     private final TreeMap<String, String> options = new TreeMap<>();
     private List<String> invariants = List.of();
+    private List<String> skipped = List.of();
     private String strategy = "";
     private long maxDeliveries;
     private int jobs = 1;
@@ -136,13 +137,19 @@ public final class Check {
         return this;
     }
 
+    /** Sets the ids of invariants that are not checked, such as {@code no-changed-message}. */
+    public Check skipInvariants(String... values) {
+        skipped = List.of(values);
+        return this;
+    }
+
     /** Sets the strategy; empty for the default. */
     public Check strategy(String value) {
         strategy = value;
         return this;
     }
 
-    /** Sets the maximum number of deliveries in an execution; 0 for the scenario's default. */
+    /** Sets the maximum number of deliveries in an execution; 0 for the scenario's limits. */
     public Check maxDeliveries(long value) {
         maxDeliveries = value;
         return this;
@@ -255,7 +262,7 @@ public final class Check {
                 .withNetwork(network)
                 .withBugs(bugs)
                 .withTargetOptions(options)
-                .withChecks(new Checks(invariants, 1));
+                .withChecks(new Checks(invariants, skipped, 1));
         ResolvedTarget resolved = open(source, header).withOptionsOfBugs();
         return resolved.withTiming(Choices.timing(timing, latency, resolved.target()));
     }
@@ -276,7 +283,7 @@ public final class Check {
         FuzzSettings fuzz = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
                 Choices.faults(faults, target, header.network()), target.preferences().weights());
         RunOptions run = RunOptions.of(header)
-                .withMaxDeliveries(maxDeliveries == 0 ? target.preferences().maxDeliveries() : maxDeliveries);
+                .withLimits(Choices.limits(maxDeliveries, Long.MAX_VALUE, target, header.timing()));
         long nanos = time.isEmpty() ? Long.MAX_VALUE : Durations.nanos(time).orElseThrow();
         return new CampaignOptions(
                 header, Set.copyOf(resolved.invariants()), run, Choices.strategy(strategy, header.timing()), fuzz,
