@@ -238,6 +238,9 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.heddle.cli.Main</mainClass>
                   <manifestEntries>
+                    <Launcher-Agent-Class>dev.heddle.jvm.Agent</Launcher-Agent-Class>
+                    <Premain-Class>dev.heddle.jvm.Agent</Premain-Class>
+                    <Can-Retransform-Classes>true</Can-Retransform-Classes>
                     <Implementation-Title>Heddle</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>

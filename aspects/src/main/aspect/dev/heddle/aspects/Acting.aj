@@ -4,66 +4,68 @@ import akka.actor.ActorCell;
 import akka.actor.dungeon.FaultHandling;
 import akka.dispatch.Envelope;
 import akka.dispatch.sysmsg.SystemMessage;
-import dev.heddle.akka.Advice;
-import dev.heddle.akka.CellState;
-import dev.heddle.akka.ControlledCell;
-import org.aspectj.lang.annotation.SuppressAjWarnings;
+import dev.heddle.akka.actor.ActorAdvice;
+import dev.heddle.akka.actor.ControlledCell;
+import dev.heddle.akka.actor.ScheduledMailbox;
+import dev.heddle.loading.Advises;
 
 /** Advice on the code that runs actors: it identifies the running actor, which is the real sender of its messages. */
 public aspect Acting {
     declare parents : ActorCell implements ControlledCell;
 
-    private transient CellState ActorCell.cellState;
+    private transient ScheduledMailbox ActorCell.scheduledMailbox;
 
-    public CellState ActorCell.cellState() {
-        return cellState;
+    public ScheduledMailbox ActorCell.scheduledMailbox() {
+        return scheduledMailbox;
     }
 
-    public void ActorCell.cellState(CellState state) {
-        cellState = state;
+    public void ActorCell.scheduledMailbox(ScheduledMailbox mailbox) {
+        scheduledMailbox = mailbox;
     }
 
-    pointcut handling(ActorCell cell) : execution(void ActorCell.invoke(Envelope)) && this(cell);
-
-    pointcut handlingSystemMessage(ActorCell cell) :
-            execution(void ActorCell.systemInvoke(SystemMessage)) && this(cell);
-
-    before(ActorCell cell) : handling(cell) {
-        Advice.begins(cell);
+    @Advises(value = "akka.actor.ActorCell", method = "invoke")
+    before(ActorCell cell) : execution(void ActorCell.invoke(Envelope)) && this(cell) {
+        ActorAdvice.enters(cell);
     }
 
-    before(ActorCell cell) : handlingSystemMessage(cell) {
-        Advice.enters(cell);
+    @Advises(value = "akka.actor.ActorCell", method = "systemInvoke")
+    before(ActorCell cell) : execution(void ActorCell.systemInvoke(SystemMessage)) && this(cell) {
+        ActorAdvice.enters(cell);
     }
 
-    after(ActorCell cell) : handling(cell) || handlingSystemMessage(cell) {
-        Advice.ends(cell);
+    @Advises(value = "akka.actor.ActorCell", method = "invoke")
+    after(ActorCell cell) : (execution(void ActorCell.invoke(Envelope))
+            || execution(void ActorCell.systemInvoke(SystemMessage))) && this(cell) {
+        ActorAdvice.leaves(cell);
     }
 
-    /** Runs inside the code that supervision covers, unlike {@link #handling}. */
+    /** Runs inside the code that supervision covers, unlike the advice on {@code invoke}. */
+    @Advises(value = "akka.actor.ActorCell", method = "receiveMessage")
     before(ActorCell cell) : execution(void ActorCell.receiveMessage(Object)) && this(cell) {
-        Advice.receives(cell);
+        ActorAdvice.receives(cell);
     }
 
     /** Advises the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */
+    @Advises(value = "akka.actor.dungeon.FaultHandling", method = "handleInvokeFailure")
     before(ActorCell cell, Throwable thrown) : execution(void FaultHandling.handleInvokeFailure(..))
             && within(FaultHandling) && this(cell) && args(*, thrown) {
-        Advice.threw(cell, thrown);
+        ActorAdvice.threw(cell, thrown);
     }
 
     /** If its journal fails or rejects an event, a persistent actor only logs the cause. */
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.persistence.Eventsourced*",
+            method = {"onRecoveryFailure", "onPersistFailure", "onPersistRejected"})
     before(Throwable cause) :
             (call(void *.onRecoveryFailure(Throwable, ..)) || call(void *.onPersistFailure(Throwable, ..))
             || call(void *.onPersistRejected(Throwable, ..)))
             && within(akka.persistence..*) && args(cause, ..) {
-        Advice.supervised(cause);
+        ActorAdvice.supervised(cause);
     }
 
     /** Typed supervision catches exceptions before the cell does. */
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.actor.typed.internal.AbstractSupervisor", method = "log")
     before(Throwable thrown) :
             execution(void akka.actor.typed..AbstractSupervisor.log(*, Throwable, ..)) && args(*, thrown, ..) {
-        Advice.supervised(thrown);
+        ActorAdvice.supervised(thrown);
     }
 }

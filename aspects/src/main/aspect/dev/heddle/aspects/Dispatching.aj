@@ -1,61 +1,73 @@
 package dev.heddle.aspects;
 
 import akka.actor.ActorCell;
+import akka.actor.dungeon.Dispatch;
+import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
-import akka.dispatch.Mailbox;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.TaskInvocation;
 import akka.dispatch.sysmsg.SystemMessage;
-import dev.heddle.akka.Advice;
-import dev.heddle.akka.ControlledDispatcher;
-import dev.heddle.akka.SystemController;
+import dev.heddle.akka.actor.ActorAdvice;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.ControlledDispatcher;
+import dev.heddle.akka.actor.DispatcherThreads;
+import dev.heddle.akka.shared.SharedAdvice;
+import dev.heddle.loading.Advises;
 
-/** Advice on the work that dispatchers would run on their own threads: messages, mailboxes and tasks. */
+/** Advice on the work that dispatchers would run on their own threads: mailboxes and tasks. */
 public aspect Dispatching {
     declare parents : MessageDispatcher implements ControlledDispatcher;
 
-    /** A dispatcher belongs to the controller whose code creates the actor system. */
-    private transient SystemController MessageDispatcher.controller = Advice.current();
+    private transient ActorHost MessageDispatcher.host;
+    private transient DispatcherThreads MessageDispatcher.threads;
 
-    public SystemController MessageDispatcher.controller() {
-        return controller;
+    public ActorHost MessageDispatcher.host() {
+        return host;
     }
 
+    public DispatcherThreads MessageDispatcher.threads() {
+        return threads;
+    }
+
+    @Advises(value = "akka.dispatch.MessageDispatcher", method = "<init>")
+    after(MessageDispatcher dispatcher) returning : execution(MessageDispatcher.new(..)) && this(dispatcher) {
+        dispatcher.host = ActorHost.current();
+        dispatcher.threads = new DispatcherThreads(dispatcher);
+    }
+
+    @Advises(value = "akka.actor.dungeon.Dispatch", method = "dispatch")
     void around(MessageDispatcher dispatcher, ActorCell receiver, Envelope envelope) :
-            execution(void MessageDispatcher+.dispatch(ActorCell, Envelope))
-            && this(dispatcher) && args(receiver, envelope) {
-        if (!Advice.takes(dispatcher, receiver, envelope)) {
+            call(void MessageDispatcher.dispatch(ActorCell, Envelope)) && within(Dispatch)
+            && target(dispatcher) && args(receiver, envelope) {
+        if (ActorAdvice.sends(dispatcher, receiver, envelope)) {
             proceed(dispatcher, receiver, envelope);
+            ActorAdvice.sent(receiver);
         }
     }
 
-    void around(MessageDispatcher dispatcher, ActorCell receiver, SystemMessage message) :
-            execution(void MessageDispatcher+.systemDispatch(ActorCell, SystemMessage))
-            && this(dispatcher) && args(receiver, message) {
-        if (!Advice.redirects(dispatcher, receiver, message)) {
-            proceed(dispatcher, receiver, message);
+    @Advises(value = "akka.actor.dungeon.Dispatch", method = "systemDispatch")
+    void around(ActorCell receiver, SystemMessage message) :
+            call(void MessageDispatcher.systemDispatch(ActorCell, SystemMessage)) && within(Dispatch)
+            && args(receiver, message) {
+        if (!SharedAdvice.redirects(receiver, message)) {
+            proceed(receiver, message);
+            ActorAdvice.sent(receiver);
         }
     }
 
-    boolean around(MessageDispatcher dispatcher, Mailbox mailbox, boolean message, boolean systemMessage) :
-            execution(boolean MessageDispatcher+.registerForExecution(Mailbox, boolean, boolean))
-            && this(dispatcher) && args(mailbox, message, systemMessage) {
-        return dispatcher.controller() == null
-                ? proceed(dispatcher, mailbox, message, systemMessage)
-                : Advice.enqueue(dispatcher, mailbox, message, systemMessage);
+    @Advises(value = "akka.dispatch.Dispatcher", method = "registerForExecution")
+    void around(Dispatcher dispatcher, Runnable mailbox) : call(void *.execute(Runnable))
+            && withincode(* Dispatcher.registerForExecution(..)) && this(dispatcher) && args(mailbox) {
+        if (!ActorAdvice.executes(dispatcher, mailbox)) {
+            proceed(dispatcher, mailbox);
+        }
     }
 
-    void around(MessageDispatcher dispatcher, TaskInvocation task) :
-            execution(void MessageDispatcher+.executeTask(TaskInvocation)) && this(dispatcher) && args(task) {
-        if (dispatcher.controller() == null) {
+    @Advises(value = "akka.dispatch.Dispatcher", method = "executeTask")
+    void around(Dispatcher dispatcher, TaskInvocation task) :
+            execution(void Dispatcher.executeTask(TaskInvocation)) && this(dispatcher) && args(task) {
+        if (!ActorAdvice.executes(dispatcher, task)) {
             proceed(dispatcher, task);
-        } else {
-            Advice.execute(dispatcher, task);
         }
-    }
-
-    /** Mailboxes handle one message at a time, so that unstashed messages wait behind work that Akka has queued. */
-    int around(MessageDispatcher dispatcher) : execution(int MessageDispatcher+.throughput()) && this(dispatcher) {
-        return dispatcher.controller() == null ? proceed(dispatcher) : 1;
     }
 }

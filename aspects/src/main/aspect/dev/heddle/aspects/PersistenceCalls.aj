@@ -2,8 +2,8 @@ package dev.heddle.aspects;
 
 import akka.actor.ActorRef;
 import com.typesafe.config.Config;
-import dev.heddle.akka.Advice;
-import org.aspectj.lang.annotation.SuppressAjWarnings;
+import dev.heddle.akka.service.DatabaseAdvice;
+import dev.heddle.loading.Advises;
 import scala.util.Success;
 
 /**
@@ -11,11 +11,11 @@ import scala.util.Success;
  * with a wildcard, because their library may be missing.
  */
 public aspect PersistenceCalls {
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.persistence.Persistence", method = "createPlugin")
     ActorRef around(Object persistence, String name, Config config) :
             execution(ActorRef akka.persistence.Persistenc*.*createPlugin(String, Config))
             && this(persistence) && args(name, config) {
-        ActorRef simulated = Advice.databasePlugin(persistence, name, config);
+        ActorRef simulated = DatabaseAdvice.plugin(persistence, name, config);
         return simulated == null ? proceed(persistence, name, config) : simulated;
     }
 
@@ -23,22 +23,24 @@ public aspect PersistenceCalls {
      * Begins a new handler for each command. After a write, a typed actor handles stashed commands in the same call as
      * the journal's answer.
      */
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = {"akka.persistence.typed.internal.Running$HandlingCommands",
+        "akka.persistence.typed.state.internal.Running$HandlingCommands"}, method = "onCommand")
     before() : execution(* akka.persistence.typed..HandlingCommands.onCommand(..)) {
-        Advice.handlesCommand();
+        DatabaseAdvice.handlesCommand();
     }
 
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.persistence.PersistencePlugin", method = "createPlugin",
+            ifPresent = "akka.persistence.state.DurableStateStoreRegistry")
     Object around(Object registry) :
             execution(* akka.persistence.PersistencePlug*.*createPlugin(String, Config)) && this(registry) {
-        Object simulated = Advice.stateStore(registry);
+        Object simulated = DatabaseAdvice.stateStore(registry);
         return simulated == null ? proceed(registry) : simulated;
     }
 
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.coordination.lease.scaladsl.LeaseProvider", method = "loadLease")
     Object around(Object settings) :
             execution(* akka.coordination.lease.scaladsl.LeaseProvide*.*loadLease(..)) && args(settings, ..) {
-        Object simulated = Advice.lease(settings);
+        Object simulated = DatabaseAdvice.lease(settings);
         return simulated == null ? proceed(settings) : new Success<>(simulated);
     }
 }

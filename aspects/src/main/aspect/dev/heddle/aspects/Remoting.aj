@@ -1,33 +1,33 @@
 package dev.heddle.aspects;
 
 import akka.actor.Address;
-import dev.heddle.akka.Advice;
-import org.aspectj.lang.annotation.SuppressAjWarnings;
+import dev.heddle.akka.process.ProcessAdvice;
+import dev.heddle.loading.Advises;
 import scala.Option;
 
 /** Advice that replaces the transport between the nodes of a cluster. Akka Remote may be missing on the class path. */
 public aspect Remoting {
     /** Returns null, because the result must have the constructor's type; see {@code transport()}. */
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.remote.RemoteActorRefProvider", method = "init")
     Object around(Object system, Object provider) :
             (call(akka.remote.artery..*Transport.new(..)) || call(akka.remote.Remoting.new(..)))
             && within(akka.remote.RemoteActorRefProvider) && args(system, provider, ..) {
-        return Advice.connect(system, provider) == null ? proceed(system, provider) : null;
+        return ProcessAdvice.connect(system, provider) == null ? proceed(system, provider) : null;
     }
 
     /** Akka passes the {@code harmless} flag only to Artery, so forward it to the simulated transport. */
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.remote.RemoteWatcher", method = "quarantine")
     void around(Address address, Option<Object> uid, String reason, boolean harmless) :
             execution(void akka.remote.RemoteWatche*.quarantine(Address, Option, String, boolean))
             && args(address, uid, reason, harmless) {
-        if (!harmless || !Advice.quarantinesHarmlessly(address, uid, reason)) {
+        if (!harmless || !ProcessAdvice.quarantinesHarmlessly(address, uid, reason)) {
             proceed(address, uid, reason, harmless);
         }
     }
 
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.remote.RemoteActorRefProvider$Internals", method = "transport")
     Object around() : execution(* akka.remote..Internals.transport()) {
-        Object simulated = Advice.connection();
+        Object simulated = ProcessAdvice.connection();
         return simulated == null ? proceed() : simulated;
     }
 }

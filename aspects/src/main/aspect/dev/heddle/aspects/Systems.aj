@@ -7,73 +7,102 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.LocalActorRefProvider;
 import akka.actor.SupervisorStrategy;
 import com.typesafe.config.Config;
-import dev.heddle.akka.Advice;
-import dev.heddle.akka.jdk.Manifests;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.process.ProcessAdvice;
+import dev.heddle.akka.runtime.Extensions;
+import dev.heddle.akka.runtime.Manifests;
+import dev.heddle.akka.shared.SharedAdvice;
+import dev.heddle.loading.Advises;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import org.aspectj.lang.annotation.SuppressAjWarnings;
+import java.util.function.Supplier;
 
 /** Advice on the start and the end of an actor system, and on the actors that Akka creates for itself. */
 public aspect Systems {
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "<init>")
     before() : execution(ActorSystemImpl.new(..)) {
-        Advice.createsSystem();
+        SharedAdvice.createsSystem();
     }
 
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "<init>")
     ActorSystem.Settings around(Config config, String name) :
             call(ActorSystem.Settings.new(..)) && within(ActorSystemImpl) && args(*, config, name, *) {
-        return proceed(Advice.config(config, name), name);
+        return proceed(ProcessAdvice.config(config, name), name);
     }
 
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "start")
     after(ActorSystemImpl system) returning : execution(* ActorSystemImpl.start()) && this(system) {
-        Advice.systemCreated(system);
+        ProcessAdvice.systemCreated(system);
     }
 
-    @SuppressAjWarnings("adviceDidNotMatch")
+    @Advises(value = "akka.util.ManifestInfo", method = "openStream")
     InputStream around(URL manifest) throws IOException :
             call(InputStream URL.openStream()) && target(manifest) && within(akka.util.ManifestInfo) {
         return Manifests.open(manifest);
     }
 
     /** Coordinated shutdown calls {@code finalTerminate}. */
+    @Advises(value = "akka.actor.ActorSystemImpl", method = {"terminate", "finalTerminate"})
     before() : execution(* ActorSystemImpl.terminate()) || execution(* ActorSystemImpl.finalTerminate()) {
-        Advice.terminatesSystem();
+        SharedAdvice.terminatesSystem();
+        ProcessAdvice.terminatesSystem();
     }
 
     /** Stops only the node if an actor throws an {@code Error}. The guardian would terminate the whole system. */
+    @Advises(value = "akka.actor.SupervisorStrategy", method = "handleFailure")
     boolean around(ActorContext supervisor, ActorRef child) :
             execution(boolean SupervisorStrategy.handleFailure(..)) && args(supervisor, child, ..) {
-        return proceed(supervisor, child) || Advice.endsNode(supervisor, child);
+        return proceed(supervisor, child) || SharedAdvice.endsNode(supervisor, child);
     }
 
-    /** Skips the default loggers in systems under test, because starting them blocks. */
+    /** Systems under test log to the record of the execution, so they need no loggers. */
+    @Advises(value = "akka.actor.LocalActorRefProvider", method = "startDefaultLoggers")
     void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
-        if (Advice.current() == null) {
+        if (ActorHost.current() == null) {
             proceed();
         }
     }
 
-    @SuppressAjWarnings("adviceDidNotMatch")
-    before(Object id) : call(* *.createExtension(..)) && target(id)
-            && (within(ActorSystemImpl) || within(akka.actor.typed.internal.ExtensionsImpl)) {
-        Advice.createsExtension(id);
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "createExtension")
+    Object around(final Object id) : call(* *.createExtension(..)) && target(id) && within(ActorSystemImpl) {
+        Extensions.requireSupported(id);
+        return SharedAdvice.createExtension(id, new Supplier<Object>() {
+            public Object get() {
+                return proceed(id);
+            }
+        });
+    }
+
+    @Advises(value = "akka.actor.typed.internal.ExtensionsImpl", method = "createExtension")
+    Object around(final Object id) :
+            call(* *.createExtension(..)) && target(id) && within(akka.actor.typed.internal.ExtensionsImpl) {
+        return SharedAdvice.createExtension(id, new Supplier<Object>() {
+            public Object get() {
+                return proceed(id);
+            }
+        });
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "systemActorOf")
+    Object around() : execution(* ActorSystemImpl.systemActorOf(..)) {
+        Object actor = SharedAdvice.inBackground(new Supplier<Object>() {
+            public Object get() {
+                return proceed();
+            }
+        });
+        SharedAdvice.afterBackgroundWork();
+        return actor;
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "registerExtension")
+    after() returning : execution(* ActorSystemImpl.registerExtension(..)) {
+        SharedAdvice.afterBackgroundWork();
     }
 
     /** Records actors that the application starts with {@code systemActorOf}, to tell them from Akka's own. */
-    @SuppressAjWarnings("adviceDidNotMatch")
-    after() returning (Object actor) :
-            call(* akka.actor.typed.ActorSystem+.systemActorOf(..)) && !within(akka..*) {
-        Advice.startedActor(actor);
-    }
-
-    pointcut creatingInfrastructure() :
-            execution(* ActorSystemImpl.systemActorOf(..)) || execution(* ActorSystemImpl.registerExtension(..));
-
-    before() : creatingInfrastructure() {
-        Advice.beginInfrastructure();
-    }
-
-    after() : creatingInfrastructure() {
-        Advice.endInfrastructure();
+    @Advises(value = "akka.actor.typed.internal.adapter.ActorSystemAdapter", method = "systemActorOf")
+    after() returning (Object actor) : execution(* akka.actor.typed..ActorSystemAdapter.systemActorOf(..)) {
+        ProcessAdvice.startedActor(actor);
     }
 }

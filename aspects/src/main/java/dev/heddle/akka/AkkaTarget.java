@@ -1,9 +1,11 @@
 package dev.heddle.akka;
 
-import akka.actor.ActorCell;
-import akka.dispatch.MessageDispatcher;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.heddle.akka.internal.Hooks;
+import dev.heddle.akka.process.ProcessSystem;
+import dev.heddle.akka.scenario.DefinedScenario;
+import dev.heddle.akka.shared.SharedSystem;
 import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.api.Scenario;
@@ -16,13 +18,14 @@ import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.jvm.StaticState;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A target of the engine that consists of Akka actors. */
-public final class AkkaTarget implements Target {
+final class AkkaTarget implements Target {
     /** Switches off everything in an actor system except the actors: threads, loggers and shutdown hooks. */
     private static final String QUIET = """
             akka {
@@ -62,31 +65,19 @@ public final class AkkaTarget implements Target {
 
     private final Definition definition;
     private final Commands commands;
-    private final ClassLoader loader;
-    /** The configuration of the shared actor system, or the settings that override those of a cluster's nodes. */
-    private final Config config;
-
-    /**
-     * Creates a target from a scenario.
-     *
-     * @throws IllegalStateException if Akka is not woven
-     */
-    public AkkaTarget(Scenario scenario) {
-        this(scenario, AkkaTarget.class.getClassLoader());
-    }
+    private final DefinedScenario defined;
 
     /**
      * @param loader the scenario's class loader, for Akka's configuration and the classes that it names
+     * @param statics the static state in which the scenario's method has run
      */
-    AkkaTarget(Scenario scenario, ClassLoader loader) {
-        requireWoven();
+    AkkaTarget(Scenario scenario, ClassLoader loader, StaticState statics) {
         definition = Definition.of(scenario);
         commands = definition.commands();
-        this.loader = loader;
         Config own = ConfigFactory.parseString(QUIET + (definition.application() == null ? ONE_SYSTEM : CLUSTER))
                 .withFallback(ConfigFactory.parseString(definition.config()));
         Config complete = own.withFallback(ConfigFactory.load(loader)).resolve();
-        config = definition.application() == null ? complete : own;
+        defined = new DefinedScenario(definition, definition.application() == null ? complete : own, loader, statics);
     }
 
     @Override
@@ -148,19 +139,6 @@ public final class AkkaTarget implements Target {
 
     @Override
     public TargetSystem open(World world) {
-        return definition.application() == null
-                ? new AkkaSystem(definition, config, loader, world)
-                : new ClusterSystem(definition, config, loader, world);
-    }
-
-    /** Checks that Akka is woven: without the aspects, an actor system runs, but the engine does not control it. */
-    private static void requireWoven() {
-        if (!ControlledCell.class.isAssignableFrom(ActorCell.class)
-                || !ControlledDispatcher.class.isAssignableFrom(MessageDispatcher.class)) {
-            throw new IllegalStateException("Heddle's aspects are not woven into the Akka at "
-                    + ActorCell.class.getProtectionDomain().getCodeSource().getLocation()
-                    + ": start with ./heddle, the JUnit extension or the Maven plugin, which weave it,"
-                    + " or load the scenario through dev.heddle.loading");
-        }
+        return definition.application() == null ? new SharedSystem(defined, world) : new ProcessSystem(defined, world);
     }
 }

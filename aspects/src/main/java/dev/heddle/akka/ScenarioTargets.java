@@ -1,6 +1,7 @@
 package dev.heddle.akka;
 
 import com.typesafe.config.ConfigException;
+import dev.heddle.akka.internal.Hooks;
 import dev.heddle.api.Definition;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioMethods;
@@ -13,6 +14,8 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.StaticState;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -22,7 +25,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
 
 /**
  * Creates targets from a user's method that returns a {@link Scenario}.
@@ -85,7 +87,7 @@ public final class ScenarioTargets implements TargetFactory {
         if (declared == null) {
             Setup setup = Setup.on(NetworkKind.FIFO);
             try {
-                define(setup);
+                SimulatedJvm.define(new StaticState(), type.getClassLoader(), () -> define(setup));
             } catch (IllegalArgumentException refused) {
                 // The scenario refuses this setup. The error is reported when the target is created.
             }
@@ -96,12 +98,18 @@ public final class ScenarioTargets implements TargetFactory {
 
     @Override
     public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
-        Scenario scenario = Definition.collectStandIns(() -> define(new Setup(nodes, network, bugs, options)));
+        StaticState statics = new StaticState();
+        return SimulatedJvm.define(
+                statics, type.getClassLoader(), () -> create(new Setup(nodes, network, bugs, options), statics));
+    }
+
+    private Target create(Setup setup, StaticState statics) {
+        Scenario scenario = Definition.collectStandIns(() -> define(setup));
         if (scenario == null) {
             throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
         }
         try {
-            AkkaTarget target = new AkkaTarget(scenario, type.getClassLoader());
+            AkkaTarget target = new AkkaTarget(scenario, type.getClassLoader(), statics);
             WorldOptions.checkNames(target.nodes());
             // Refuses an invalid weight, share or clock skew.
             target.preferences();
@@ -126,10 +134,6 @@ public final class ScenarioTargets implements TargetFactory {
     }
 
     private Scenario define(Setup setup) {
-        // Libraries find their configuration and services through the context class loader.
-        Thread thread = Thread.currentThread();
-        ClassLoader outer = thread.getContextClassLoader();
-        thread.setContextClassLoader(type.getClassLoader());
         try {
             Object instance = Modifier.isStatic(method.getModifiers()) ? null : newInstance();
             Object[] arguments = Stream.of(method.getParameterTypes())
@@ -144,8 +148,6 @@ public final class ScenarioTargets implements TargetFactory {
             throw refusal(name, e.getCause());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
-        } finally {
-            thread.setContextClassLoader(outer);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.akka;
 
+import dev.heddle.akka.internal.Hooks;
 import dev.heddle.api.Commands;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.strategy.Workload;

@@ -42,6 +42,7 @@ public final class Definition {
     final Map<String, Double> weights = new TreeMap<>();
     /** The start-up code of a cluster node by its number from 1, or null if the scenario is not a cluster. */
     IntFunction<Object> application;
+    boolean commandsGoToGuardian;
     int clients = DEFAULT_CLIENTS;
     Set<FaultKind> tolerates = Set.of();
     Timing timing = Timing.SIMULATED;
@@ -181,6 +182,11 @@ public final class Definition {
     /** Returns the start-up code of a cluster's nodes, or null if the nodes are actors of one system. */
     public IntFunction<Object> application() {
         return application;
+    }
+
+    /** Returns true if commands go to the guardian of a node's actor system, even while its main method runs. */
+    public boolean commandsGoToGuardian() {
+        return commandsGoToGuardian;
     }
 
     /** Returns the function that renders messages in schedules, or null for the default text. */

@@ -6,7 +6,6 @@ import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.world.HookError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,14 +98,22 @@ public final class Scenario extends ScenarioProperties {
 
     /** Creates a scenario of a cluster whose nodes start differently, for example with different roles. */
     public static Scenario processes(int size, ApplicationMain.OfNode main) {
-        return new Scenario(size, (definition, node) -> {
-            try {
-                main.run(node);
-                return null;
-            } catch (Exception e) {
-                throw HookError.threw("the main method", e);
-            }
+        Scenario scenario = new Scenario(size, (definition, node) -> {
+            Scenario.<RuntimeException>runUnchecked(main, node);
+            return null;
         });
+        scenario.definition.commandsGoToGuardian = true;
+        return scenario;
+    }
+
+    /** Runs a main method, and passes on its exceptions as they are. */
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> void runUnchecked(ApplicationMain.OfNode main, int node) throws E {
+        try {
+            main.run(node);
+        } catch (Exception e) {
+            throw (E) e;
+        }
     }
 
     private Scenario(int size, BiFunction<Definition, Integer, Object> application) {

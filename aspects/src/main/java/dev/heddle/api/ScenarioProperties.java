@@ -1,6 +1,5 @@
 package dev.heddle.api;
 
-import dev.heddle.akka.cluster.ClusterInvariants;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.invariants.GeneralInvariants;

@@ -33,7 +33,7 @@ record StateProperty(String id, Definition scenario, Supplier<Predicate<States>>
             if (acted < 0) {
                 return null;
             }
-            States states = new States(cluster, scenario.nodes(), history);
+            States states = new States(cluster, scenario.nodes(), history).onlyBetweenHandlers();
             try {
                 boolean healthy = holds.test(states);
                 judged = true;

@@ -26,12 +26,25 @@ public final class States {
     private final Map<String, Object> read = new LinkedHashMap<>();
     /** The memory of a property that has one, or null. */
     private Object memory;
+    private boolean betweenHandlers;
 
     /** @param nodes the names of the cluster's nodes, by index */
     States(Cluster cluster, List<String> nodes, AnswerHistory history) {
         this.history = history;
         this.cluster = cluster;
         this.nodes = nodes;
+    }
+
+    /** Lets the evaluation stop at an actor that waits in the middle of a handler, as at a node that is down. */
+    States onlyBetweenHandlers() {
+        betweenHandlers = true;
+        return this;
+    }
+
+    private void requireBetweenHandlers(int node, Object state) {
+        if (betweenHandlers && cluster.isInHandler(node, state)) {
+            throw new NodeDownException(nodes.get(node));
+        }
     }
 
     /** Stops the evaluation of a property that reads a node without a running actor. */
@@ -102,6 +115,7 @@ public final class States {
                     : List.of();
             for (Object actor : actors) {
                 if (type.isInstance(actor)) {
+                    requireBetweenHandlers(node, actor);
                     found.add(type.cast(actor));
                     read.put(type.getSimpleName() + " on " + nodes.get(node), new ActorView(actor, actor, 1));
                 }
@@ -144,6 +158,7 @@ public final class States {
         if (view == null) {
             throw new NodeDownException(node.name);
         }
+        requireBetweenHandlers(index(node), view);
         return view;
     }
 

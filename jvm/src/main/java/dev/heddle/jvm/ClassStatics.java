@@ -5,12 +5,14 @@ import dev.heddle.jvm.rewriting.StaticFields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Loads the static fields of one class with the values of the process that uses it; see {@link StaticFields}.
  *
  * <p>Each process runs the class's initializer for itself. If the fields turn out to be constants, later processes
- * skip that, so that immutable objects keep their identity. One class loader serves one simulation at a time.
+ * skip that, so that immutable objects keep their identity.
+ * If a class has other static fields, its class loader can serve only one simulation at a time.
  */
 final class ClassStatics {
     private static final ClassValue<ClassStatics> ALL = new ClassValue<>() {
@@ -30,6 +32,9 @@ final class ClassStatics {
     private final MethodHandle load;
     private final MethodHandle initializer;
     private final Object[] defaults;
+    private final AtomicReference<Object> firstUser = new AtomicReference<>();
+    /** True once the first user has run the initializer. */
+    private volatile boolean known;
     private volatile boolean constant;
     /** True if a field, or an object that it leads to, can change. */
     private boolean mutable;
@@ -73,18 +78,31 @@ final class ClassStatics {
         }
         if (!constant) {
             Carrier carrier = Carrier.current();
-            if (carrier != null) {
-                use(carrier.process().statics, carrier);
-            } else {
-                useOutside();
+            Object user = carrier == null ? Thread.currentThread() : carrier.jvm;
+            boolean first = !known && isFirst(user);
+            try {
+                if (!constant && (carrier != null || loaded == null)) {
+                    use(carrier == null ? OUTSIDE : carrier.process().statics, carrier);
+                }
+            } finally {
+                if (first) {
+                    known = true;
+                    firstUser.set(this);
+                }
             }
         }
     }
 
-    private synchronized void useOutside() {
-        if (loaded == null) {
-            use(OUTSIDE, null);
+    /**
+     * Returns true for the first user of the class. Other simulations wait for the end of its initializer, so that they
+     * can share a class loader whose classes have only constants.
+     */
+    private boolean isFirst(Object user) {
+        boolean first = firstUser.compareAndSet(null, user);
+        while (!known && firstUser.get() != user) {
+            Thread.yield();
         }
+        return first;
     }
 
     /** @param carrier null outside of a simulation */

@@ -7,10 +7,17 @@ import dev.heddle.harness.world.Task;
 public class NamedTask extends Task {
     private final String text;
     private final boolean internal;
+    private final boolean atOnce;
 
     /** @param internal see {@link Pending#isInternal} */
     public NamedTask(Endpoint owner, String text, boolean internal) {
+        this(owner, text, internal, false);
+    }
+
+    /** @param atOnce see {@link Task#runsAtOnce} */
+    public NamedTask(Endpoint owner, String text, boolean internal, boolean atOnce) {
         super(owner);
+        this.atOnce = atOnce;
         this.text = text;
         this.internal = internal;
     }
@@ -18,6 +25,11 @@ public class NamedTask extends Task {
     @Override
     public final boolean isInternal() {
         return internal;
+    }
+
+    @Override
+    protected final boolean runsAtOnce() {
+        return atOnce;
     }
 
     @Override

@@ -70,6 +70,10 @@ public final class SimulatedJvm {
         return carrier == null ? code.get() : carrier.jvm.observe(code);
     }
 
+    public Port port() {
+        return port;
+    }
+
     /** Starts a process for the current incarnation of a node. */
     public SimulatedProcess start(Node node, StaticState statics) {
         SimulatedProcess process = new SimulatedProcess(this, node, statics);
@@ -100,7 +104,7 @@ public final class SimulatedJvm {
     }
 
     /** Runs all deferred work. Returns false if there is none. */
-    boolean runDeferred() {
+    public boolean runDeferred() {
         boolean any = false;
         while (runNextDeferred()) {
             any = true;

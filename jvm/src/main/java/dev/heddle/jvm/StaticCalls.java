@@ -23,8 +23,22 @@ public final class StaticCalls {
 
     @Intercept.Read("java.lang.System.props")
     public static Properties properties(Properties real) {
-        StaticState state = state();
-        return state == null ? real : state.properties(real);
+        SimulatedProcess process = SimulatedProcess.current();
+        return process == null ? real : process.statics.properties(real);
+    }
+
+    /** The JDK's own reads are left out, because it makes many of them only once. */
+    @Intercept.BeforeCall(value = {"java.lang.System.getProperties", "java.lang.System.getProperty",
+        "java.lang.System.setProperty", "java.lang.System.clearProperty", "java.lang.Boolean.getBoolean",
+        "java.lang.Integer.getInteger", "java.lang.Long.getLong"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeProperties() {
+        state();
+    }
+
+    /** Returns the system properties, as the code under test would read them. */
+    public static Properties systemProperties() {
+        beforeProperties();
+        return System.getProperties();
     }
 
     @Intercept.Read("java.sql.DriverManager.registeredDrivers")

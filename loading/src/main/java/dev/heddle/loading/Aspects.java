@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param names the aspects' class names
  * @param location the jar or folder that holds the aspects
  */
-record Aspects(List<String> names, Path location) {
+record Aspects(List<String> names, Path location, JoinPoints joinPoints) {
 
     private static final String LIST = "META-INF/heddle/aspects.xml";
     private static final Pattern ASPECT = Pattern.compile("<aspect name=\"([^\"]+)\"");
@@ -31,6 +31,8 @@ record Aspects(List<String> names, Path location) {
                 .map(match -> match.group(1))
                 .toList();
         Path linked = Resources.location(parent, library.linked(TargetClassLoader.resourceOf(names.get(0))));
-        return new Aspects(names, linked == null ? Resources.location(parent, LIST) : linked);
+        List<byte[]> classes = names.stream().map(name -> library.bytes(parent, TargetClassLoader.resourceOf(name)))
+                .toList();
+        return new Aspects(names, linked == null ? Resources.location(parent, LIST) : linked, new JoinPoints(classes));
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
@@ -31,6 +32,10 @@ final class ClassArchive {
 
         /** The source of a class that is not on the class path. */
         static final int GENERATED = -1;
+
+        byte[] bytes() {
+            return Arrays.copyOfRange(buffer, offset, offset + length);
+        }
 
         boolean isGenerated() {
             return source == GENERATED;

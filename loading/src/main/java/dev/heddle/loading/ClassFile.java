@@ -1,9 +1,9 @@
 package dev.heddle.loading;
 
-import aj.org.objectweb.asm.ClassReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
+import org.objectweb.asm.ClassReader;
 
 /** The parts of a class file that decide if the class must be woven: its superclass and the constants to look for. */
 record ClassFile(String superclass, boolean mentionsMarker) {

@@ -1,195 +1,105 @@
 package dev.heddle.loading;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
-/**
- * The table of classes that may contain a join point. All others skip the weaver, which is slow.
- *
- * <p>A class is woven because of its own name, an ancestor, or a constant that names a method or its owner. Weaving
- * too many classes costs time; weaving too few loses advice. {@code WovenClassesTest} weaves all of Akka and fails if
- * an aspect advises a class that this table leaves out. The names of Akka's classes stand for those of Pekko too.
- */
+/** The places in which the aspects apply, as their {@link Advises} annotations list them. */
 final class JoinPoints {
+    private final List<JoinPoint> all = new ArrayList<>();
 
     /**
-     * Classes in which some advice must apply; otherwise the aspects do not fit this version of Akka. Classes to which
-     * an aspect adds a field are left out, because they always change.
+     * One piece of advice in one class, or in the classes whose names begin alike.
+     *
+     * @param advice the name of the method that AspectJ has generated for the advice
+     * @param type the name with slashes
      */
-    static final Set<String> REQUIRED = Set.of(
-            "akka/actor/ActorCell", "akka/actor/ActorSystemImpl", "akka/dispatch/Dispatcher",
-            "akka/pattern/PromiseActorRef");
-
-    /** More classes with methods or fields that the aspects advise. */
-    private static final Set<String> NAMED = Set.of(
-            "akka/dispatch/MessageDispatcher",
-            "akka/actor/ActorCell$",
-            "akka/actor/LocalActorRefProvider",
-            "akka/actor/SupervisorStrategy",
-            "akka/actor/dungeon/Children",
-            "akka/actor/dungeon/FaultHandling",
-            "akka/actor/typed/internal/AbstractSupervisor",
-            "akka/actor/typed/internal/ExtensionsImpl",
-            "akka/actor/typed/internal/TimerSchedulerImpl",
-            "akka/event/Logging$StdOutLogger",
-            "akka/cluster/JoinConfigCompatChecker$",
-            "akka/cluster/sbr/SplitBrainResolverBase",
-            "akka/coordination/lease/scaladsl/LeaseProvider",
-            "akka/dispatch/Mailbox",
-            "akka/http/scaladsl/HttpExt",
-            "akka/persistence/Persistence",
-            "akka/persistence/PersistencePlugin",
-            "akka/persistence/typed/internal/BehaviorSetup",
-            "akka/persistence/typed/internal/Running$HandlingCommands",
-            "akka/persistence/typed/state/internal/BehaviorSetup",
-            "akka/persistence/typed/state/internal/Running$HandlingCommands",
-            "akka/remote/RemoteActorRefProvider",
-            "akka/remote/RemoteWatcher",
-            "akka/remote/RemoteActorRefProvider$Internals",
-            "akka/util/ManifestInfo",
-            "org/slf4j/LoggerFactory",
-            "scala/compat/Platform$",
-            "scala/concurrent/ExecutionContext$",
-            "scala/concurrent/ExecutionContext$Implicits$",
-            "scala/concurrent/duration/Deadline",
-            "scala/concurrent/duration/Deadline$",
-            "scala/math/package$",
-            "scala/util/Random");
-
-    /** Classes whose subclasses, including the user's, override advised methods. */
-    private static final Set<String> ANCESTORS = Set.of("akka/dispatch/MessageDispatcher");
-
-    /** Methods whose calls are advised everywhere: clocks, generators and failures of a journal. */
-    private static final Set<String> METHODS = Set.of(
-            "addShutdownHook", "commonPool", "currentTimeMillis", "nanoTime", "onPersistFailure",
-            "onPersistRejected", "onRecoveryFailure",
-            "random", "randomUUID", "shuffle");
-
-    /** Classes and packages (with a slash at the end) whose members' calls are advised everywhere. */
-    private static final List<String> OWNERS = List.of(
-            "java/lang/ProcessHandle",
-            "java/security/SecureRandom",
-            "java/time/",
-            "java/util/Calendar",
-            "java/util/Date",
-            "java/util/GregorianCalendar",
-            "java/util/Random",
-            "java/util/SplittableRandom",
-            "java/util/random/",
-            "java/util/concurrent/CompletableFuture",
-            "java/util/concurrent/CompletionStage",
-            "java/util/concurrent/ThreadLocalRandom",
-            "scala/concurrent/Await",
-            "scala/concurrent/Await$");
-
-    /**
-     * Methods whose calls are advised only in the target: threads and blocking calls. The names {@code get}, {@code
-     * put}, {@code offer} and {@code poll} are too common to be listed; the packages below cover them, except for the
-     * user's own queue and future classes.
-     */
-    private static final Set<String> METHODS_IN_TARGET = Set.of(
-            "acquire", "await", "exit", "halt", "join", "lock", "lockInterruptibly", "onSpinWait", "parallel",
-            "parallelStream", "park", "parkNanos", "parkUntil", "setPolicy", "setSecurityManager", "sleep", "start",
-            "systemActorOf", "take", "tryLock", "wait", "yield");
-
-    /** Classes and packages whose members' calls are advised only in the target. */
-    private static final List<String> OWNERS_IN_TARGET = List.of(
-            "java/lang/Thread",
-            "java/util/Timer",
-            "java/util/concurrent/");
-
-    /** Classes in the packages listed above that need no advice: they do not involve threads, clocks or waiting. */
-    private static final Set<String> HARMLESS = Set.of(
-            "java/time/Duration",
-            "java/util/concurrent/Callable",
-            "java/util/concurrent/CancellationException",
-            "java/util/concurrent/ConcurrentHashMap",
-            "java/util/concurrent/ConcurrentLinkedDeque",
-            "java/util/concurrent/ConcurrentLinkedQueue",
-            "java/util/concurrent/ConcurrentMap",
-            "java/util/concurrent/ConcurrentSkipListMap",
-            "java/util/concurrent/ConcurrentSkipListSet",
-            "java/util/concurrent/CopyOnWriteArrayList",
-            "java/util/concurrent/ExecutionException",
-            "java/util/concurrent/Executor",
-            "java/util/concurrent/RejectedExecutionException",
-            "java/util/concurrent/TimeUnit",
-            "java/util/concurrent/TimeoutException");
-
-    private static final String ATOMICS = "java/util/concurrent/atomic/";
-
-    private final Function<String, byte[]> classBytes;
-    private final Map<String, Boolean> descendants = new ConcurrentHashMap<>();
-
-    /**
-     * @param classBytes returns the bytes of a class by its name with slashes, or null; used to find superclasses
-     */
-    JoinPoints(Function<String, byte[]> classBytes) {
-        this.classBytes = classBytes;
-    }
-
-    static ClassFile read(String name, byte[] bytes) {
-        boolean library = Library.nameInAkka(name).startsWith("akka/");
-        return ClassFile.read(bytes, library ? JoinPoints::isMarker : JoinPoints::isMarkerInTarget);
-    }
-
-    private static boolean isMarker(String constant) {
-        return METHODS.contains(constant) || isOwned(constant, OWNERS);
-    }
-
-    private static boolean isMarkerInTarget(String constant) {
-        return isMarker(constant) || METHODS_IN_TARGET.contains(constant) || isOwned(constant, OWNERS_IN_TARGET);
-    }
-
-    private static boolean isOwned(String constant, List<String> owners) {
-        if (!constant.startsWith("java/") && !constant.startsWith("scala/")) {
-            return false;
+    private record JoinPoint(String advice, String type, boolean prefix, List<String> methods, String ifPresent) {
+        boolean isIn(String name) {
+            return prefix ? name.startsWith(type) : name.equals(type);
         }
-        for (String owner : owners) {
-            boolean matches = owner.endsWith("/") ? constant.startsWith(owner) : constant.equals(owner);
-            if (matches) {
-                return !HARMLESS.contains(constant) && !constant.startsWith(ATOMICS);
+    }
+
+    /** @param aspects the bytes of the aspects' classes */
+    JoinPoints(List<byte[]> aspects) {
+        for (byte[] bytes : aspects) {
+            ClassNode aspect = new ClassNode();
+            new ClassReader(bytes).accept(aspect, ClassReader.SKIP_CODE);
+            for (MethodNode method : aspect.methods) {
+                if (method.name.matches("ajc\\$(before|after\\w*|around)\\$.*") && !method.name.endsWith("proceed")) {
+                    add(aspect, method);
+                }
             }
         }
-        return false;
+    }
+
+    private void add(ClassNode aspect, MethodNode advice) {
+        AnnotationNode advises = Stream.ofNullable(advice.visibleAnnotations).flatMap(List::stream)
+                .filter(annotation -> annotation.desc.equals(Advises.class.descriptorString())).findFirst()
+                .orElseThrow(() -> new IllegalStateException("some advice of " + aspect.name + " lacks @Advises"));
+        List<String> marker = values(advises, "ifPresent");
+        for (String name : values(advises, "value")) {
+            all.add(new JoinPoint(advice.name, name.replace('.', '/').replace("*", ""), name.endsWith("*"),
+                    values(advises, "method"), marker.isEmpty() ? null : marker.get(0).replace('.', '/')));
+        }
+    }
+
+    private static List<String> values(AnnotationNode annotation, String element) {
+        int index = annotation.values.indexOf(element);
+        Object value = index < 0 ? List.of() : annotation.values.get(index + 1);
+        return value instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of(value.toString());
+    }
+
+    /** Returns true if some advice applies in the class with this name, written with slashes. */
+    boolean occurIn(String name) {
+        return all.stream().anyMatch(point -> point.isIn(name));
     }
 
     /**
-     * Returns true if the class may contain a join point.
+     * Checks that all advice for the libraries on a class path applies.
      *
-     * @param name the name with slashes
+     * @param woven returns the woven bytes of a class by its name with slashes
+     * @throws LoadingException if some advice does not apply
      */
-    boolean mayOccurIn(String name, ClassFile file) {
-        String known = Library.nameInAkka(name);
-        if (REQUIRED.contains(known) || NAMED.contains(known)) {
-            return true;
+    void requireAll(ClassPath classPath, Function<String, byte[]> woven, String remedy) {
+        NavigableSet<String> names = classPath.classNames().map(name -> name.replace('.', '/'))
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (JoinPoint point : all) {
+            String neighbor = neighbor(point, names);
+            if (neighbor != null) {
+                List<byte[]> classes = names.tailSet(point.type).stream().takeWhile(point::isIn).map(woven).toList();
+                List<String> missing = point.methods.stream().filter(method -> !mention(classes, method)).toList();
+                if (!missing.isEmpty() || !mention(classes, point.advice)) {
+                    throw new LoadingException("Heddle cannot intercept "
+                            + (missing.isEmpty() ? point.methods : missing).get(0) + " in "
+                            + point.type.replace('/', '.') + " of " + classPath.find(neighbor + ".class").path()
+                            + ", and so cannot control that library; " + remedy);
+                }
+            }
         }
-        return !isLibrary(name) && (file.mentionsMarker() || isDescendant(file.superclass()));
     }
 
-    /** Returns true for libraries whose call sites are not advised. Scala's future converters are advised. */
-    private static boolean isLibrary(String name) {
-        boolean bridge = name.startsWith("scala/compat/java8/") || name.startsWith("scala/concurrent/java8/")
-                || name.startsWith("scala/concurrent/impl/FutureConvertersImpl");
-        return !bridge && (name.startsWith("scala/") || name.startsWith("com/typesafe/config/"));
+    /** Returns a class that shows that the advice is needed on a class path, or null. */
+    private static String neighbor(JoinPoint point, NavigableSet<String> names) {
+        if (point.ifPresent != null) {
+            return names.contains(point.ifPresent) ? point.ifPresent : null;
+        }
+        String folder = point.type.substring(0, point.type.lastIndexOf('/') + 1);
+        return names.tailSet(folder).stream().takeWhile(name -> name.startsWith(folder))
+                .filter(name -> name.indexOf('/', folder.length()) < 0).findFirst().orElse(null);
     }
 
-    private boolean isDescendant(String superclass) {
-        if (superclass == null || superclass.startsWith("java/") || superclass.startsWith("scala/")) {
-            return false;
-        }
-        if (ANCESTORS.contains(Library.nameInAkka(superclass))) {
-            return true;
-        }
-        Boolean known = descendants.get(superclass);
-        if (known == null) {
-            byte[] bytes = classBytes.apply(superclass);
-            known = bytes != null && isDescendant(read(superclass, bytes).superclass());
-            descendants.put(superclass, known);
-        }
-        return known;
+    /** Scala prefixes the name of a private method with its class if another class calls it. */
+    private static boolean mention(List<byte[]> classes, String method) {
+        return classes.stream().anyMatch(bytes -> ClassFile.read(
+                bytes, constant -> constant.equals(method) || constant.endsWith("$$" + method)).mentionsMarker());
     }
 }

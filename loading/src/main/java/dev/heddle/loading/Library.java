@@ -1,15 +1,17 @@
 package dev.heddle.loading;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An actor library that can be under test. Pekko has the classes of Akka in other packages. */
 enum Library {
-    AKKA("Akka", "akka/", "2.6.", "2.6.0 to 2.6.21"),
-    PEKKO("Pekko", "org/apache/pekko/", "1.", "1.0.3 or a later 1.x");
+    AKKA("Akka", "akka/", "2.6.", "2.6.0 to 2.6.21", "2.6.21"),
+    PEKKO("Pekko", "org/apache/pekko/", "1.", "1.0.3 to 1.7.1", "1.7.1");
 
     private static final Pattern VERSION = Pattern.compile("(?:akka|pekko)\\.version\\s*=\\s*\"([^\"]+)\"");
     /** A class of Heddle's API that links to the library. */
@@ -20,10 +22,14 @@ enum Library {
     /** The supported versions, in words. */
     final String supported;
 
-    private final String folder;
+    /** The package of its classes, with slashes. */
+    final String folder;
     private final String versions;
+    /** The newest version that Heddle is tested with. */
+    private final String newest;
 
-    Library(String title, String folder, String versions, String supported) {
+    Library(String title, String folder, String versions, String supported, String newest) {
+        this.newest = newest;
         this.title = title;
         this.folder = folder;
         this.versions = versions;
@@ -61,15 +67,38 @@ enum Library {
         return api != null && ClassFile.read(api, (folder + "actor/ActorRef")::equals).mentionsMarker();
     }
 
-    private void requireSupported(ClassPath classPath) {
+    /** Returns the version on a class path, or an empty text if it is unknown. */
+    private String version(ClassPath classPath) {
         ClassPathEntry entry = entry(classPath);
         String configuration =
                 entry.has("version.conf") ? new String(entry.read("version.conf"), StandardCharsets.UTF_8) : "";
         Matcher version = VERSION.matcher(configuration);
-        if (version.find() && !version.group(1).startsWith(versions)) {
-            throw new LoadingException(title + " " + version.group(1) + " in " + entry.path()
+        return version.find() ? version.group(1) : "";
+    }
+
+    /** Refuses another line of versions of Akka. A later Pekko is tried. */
+    private void requireSupported(ClassPath classPath) {
+        String version = version(classPath);
+        if (!version.isEmpty() && !version.startsWith(versions) && !(this == PEKKO && isNewer(version))) {
+            throw new LoadingException(title + " " + version + " in " + entry(classPath).path()
                     + " is not supported: use " + title + " " + supported);
         }
+    }
+
+    /** Returns a remark if the version on a class path is newer than those that Heddle is tested with. */
+    Optional<String> remark(ClassPath classPath) {
+        String version = version(classPath);
+        return Optional.of(title + " " + version + " is newer than " + newest + ", the last version that Heddle is"
+                + " tested with; all interceptions fit it").filter(remark -> isNewer(version));
+    }
+
+    private boolean isNewer(String version) {
+        return Arrays.compare(numbers(version), numbers(newest)) > 0;
+    }
+
+    private static int[] numbers(String version) {
+        return Pattern.compile("[0-9]{1,9}").matcher(version).results().limit(3)
+                .mapToInt(number -> Integer.parseInt(number.group())).toArray();
     }
 
     /** Returns the resource by which the library is recognized. */
@@ -82,8 +111,9 @@ enum Library {
         return this == PEKKO ? "META-INF/heddle/pekko/" + resource : resource;
     }
 
-    /** Maps the internal name of a Pekko class to its Akka equivalent. Returns other names unchanged. */
-    static String nameInAkka(String name) {
-        return name.startsWith(PEKKO.folder) ? AKKA.folder + name.substring(PEKKO.folder.length()) : name;
+    /** Returns the bytes of a Heddle class, in the variant that links to this library if there is one, or null. */
+    byte[] bytes(ClassLoader heddle, String resource) {
+        byte[] linked = Resources.bytes(heddle, linked(resource));
+        return linked == null ? Resources.bytes(heddle, resource) : linked;
     }
 }

@@ -2,9 +2,7 @@ package dev.heddle.loading;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.aspectj.apache.bcel.classfile.JavaClass;
 import org.aspectj.bridge.AbortException;
 import org.aspectj.bridge.IMessage;
@@ -27,7 +25,6 @@ import org.aspectj.weaver.tools.WeavingAdaptor;
 final class LoadTimeWeaver extends WeavingAdaptor {
 
     private final Function<String, byte[]> classBytes;
-    private final Set<String> aspectNames;
 
     /**
      * @param aspects the aspects' class names
@@ -36,7 +33,6 @@ final class LoadTimeWeaver extends WeavingAdaptor {
      */
     LoadTimeWeaver(List<String> aspects, Function<String, byte[]> classBytes, GeneratedClassHandler generated) {
         this.classBytes = classBytes;
-        this.aspectNames = aspects.stream().map(name -> name.replace('.', '/')).collect(Collectors.toUnmodifiableSet());
         this.generatedClassHandler = generated;
         createMessageHandler();
         setMessageHandler(new ThrowingHandler());
@@ -61,11 +57,6 @@ final class LoadTimeWeaver extends WeavingAdaptor {
             throw new LoadingException("cannot weave " + className + ": " + e.getMessage()
                     + "; leave its jar off the class path if the test does not need it, or report this", e);
         }
-    }
-
-    /** Returns true if some advice applies in a woven class. */
-    boolean isAdvised(byte[] woven) {
-        return ClassFile.read(woven, aspectNames::contains).mentionsMarker();
     }
 
     /**

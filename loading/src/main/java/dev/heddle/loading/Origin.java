@@ -25,8 +25,8 @@ enum Origin {
 
     /** Classes that the engine and the code under test exchange, and those of test frameworks, for their assertions. */
     private static final List<String> SHARED = List.of(
-            "dev.heddle.harness.", "dev.heddle.invariants.", "dev.heddle.minimizer.", "dev.heddle.loading.",
-            "dev.heddle.junit.", "dev.heddle.cli.", "org.aspectj.", "picocli.",
+            "dev.heddle.harness.", "dev.heddle.jvm.", "dev.heddle.invariants.", "dev.heddle.minimizer.",
+            "dev.heddle.loading.", "dev.heddle.junit.", "dev.heddle.cli.", "org.aspectj.", "picocli.",
             "org.junit.", "org.opentest4j.", "org.apiguardian.");
 
     private static final List<String> LINKED_TO_LIBRARY =
@@ -60,8 +60,12 @@ enum Origin {
 
     /** Returns true if a class is part of Heddle, and so is never woven here. */
     static boolean isHeddle(String className) {
-        return className.startsWith("dev.heddle.")
-                && (startsWithAny(className, SHARED) || startsWithAny(className, LINKED_TO_LIBRARY));
+        return className.startsWith("dev.heddle.") && isShared(className);
+    }
+
+    /** Returns true if a class is never rewritten, because the parent loader defines it or it is Heddle's adapter. */
+    static boolean isShared(String className) {
+        return startsWithAny(className, SHARED) || startsWithAny(className, LINKED_TO_LIBRARY);
     }
 
     private static boolean startsWithAny(String name, List<String> prefixes) {

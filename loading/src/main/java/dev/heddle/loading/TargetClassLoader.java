@@ -1,5 +1,7 @@
 package dev.heddle.loading;
 
+import dev.heddle.jvm.IdentityHashes;
+import dev.heddle.jvm.SimulatedJvm;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -35,11 +37,30 @@ final class TargetClassLoader extends ClassLoader {
         super("heddle", parent);
         this.classPath = classPath;
         this.library = library;
-        this.classes = new TargetClasses(classPath, Aspects.of(library, parent), this::classBytes, cache);
+        Aspects aspects = Aspects.of(library, parent);
+        classes = new TargetClasses(classPath, aspects, this::classBytes, new Scopes(classPath, library.folder), cache);
+        classes.checkOnce(() -> aspects.joinPoints().requireAll(
+                classPath, name -> classes.find(name.replace('/', '.')).bytes(),
+                "use " + library.title + " " + library.supported));
     }
 
+    /** A class is loaded in whichever execution first needs it, so loading must be no part of an execution. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        Object result = SimulatedJvm.outside(() -> {
+            try {
+                return load(name, resolve);
+            } catch (ClassNotFoundException missing) {
+                return missing;
+            }
+        });
+        if (result instanceof ClassNotFoundException missing) {
+            throw missing;
+        }
+        return (Class<?>) result;
+    }
+
+    private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             if (loaded == null) {
@@ -71,7 +92,7 @@ final class TargetClassLoader extends ClassLoader {
     }
 
     private Class<?> redefine(String name) throws ClassNotFoundException {
-        byte[] bytes = linkedBytes(resourceOf(name));
+        byte[] bytes = library.bytes(getParent(), resourceOf(name));
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
@@ -100,7 +121,9 @@ final class TargetClassLoader extends ClassLoader {
     private Class<?> define(String name, ClassArchive.Stored stored) {
         ProtectionDomain domain =
                 stored.isGenerated() ? null : domains.computeIfAbsent(stored.source(), this::domainOf);
-        return defineClass(name, stored.buffer(), stored.offset(), stored.length(), domain);
+        Class<?> defined = defineClass(name, stored.buffer(), stored.offset(), stored.length(), domain);
+        IdentityHashes.assignByName(defined);
+        return defined;
     }
 
     private ProtectionDomain domainOf(int source) {
@@ -122,7 +145,7 @@ final class TargetClassLoader extends ClassLoader {
         Origin origin = Origin.of(internalName.replace('/', '.'));
         boolean classPathFirst = origin == Origin.CLASS_PATH_ONLY || origin == Origin.CLASS_PATH_FIRST;
         byte[] first = classPathFirst ? classPath.read(resource)
-                : origin == Origin.REDEFINED ? linkedBytes(resource) : parentBytes(resource);
+                : origin == Origin.REDEFINED ? library.bytes(getParent(), resource) : parentBytes(resource);
         if (first != null) {
             return first;
         }
@@ -131,12 +154,6 @@ final class TargetClassLoader extends ClassLoader {
             case CLASS_PATH_FIRST -> parentBytes(resource);
             case PLATFORM_FIRST, PARENT_FIRST -> classPath.read(resource);
         };
-    }
-
-    /** Returns the bytes of a class of Heddle, from the parent, that links to the library under test. */
-    private byte[] linkedBytes(String resource) {
-        byte[] linked = parentBytes(library.linked(resource));
-        return linked == null ? parentBytes(resource) : linked;
     }
 
     private byte[] parentBytes(String resource) {

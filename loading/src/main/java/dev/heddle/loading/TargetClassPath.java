@@ -1,6 +1,7 @@
 package dev.heddle.loading;
 
 import dev.heddle.harness.world.MissingClass;
+import dev.heddle.jvm.Agent;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +32,11 @@ public final class TargetClassPath implements AutoCloseable {
             throw new LoadingException("there is no Akka or Pekko on the class path; add akka-actor "
                     + Library.AKKA.supported + " or pekko-actor " + Library.PEKKO.supported
                     + ", with its dependencies");
+        }
+        try {
+            Agent.install();
+        } catch (IllegalStateException e) {
+            throw new LoadingException(e.getMessage(), e);
         }
         this.loader = new TargetClassLoader(classPath, library, parent, cache);
     }
@@ -130,6 +137,11 @@ public final class TargetClassPath implements AutoCloseable {
         return MissingClass.explain(needing, missing) + (ofLibrary
                 ? " (mvn dependency:copy-dependencies collects all jars that " + library.title + " needs)"
                 : "");
+    }
+
+    /** Returns a remark if the library is newer than the versions that Heddle is tested with. */
+    public Optional<String> remark() {
+        return library.remark(classPath);
     }
 
     /** Returns the loader of the classes under test, for a thread's context or an actor system. */

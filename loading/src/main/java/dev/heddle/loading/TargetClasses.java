@@ -1,6 +1,6 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.world.World;
+import dev.heddle.jvm.Agent;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.aspectj.weaver.bcel.BcelWeaver;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * The classes of a class path, woven at most once and kept in archives between runs.
@@ -24,9 +25,13 @@ import org.aspectj.weaver.bcel.BcelWeaver;
 final class TargetClasses {
 
     /** One class from each jar, other than the adapter, whose code weaves or is called by woven classes. */
-    private static final List<Class<?>> WEAVING_CODE = List.of(TargetClasses.class, World.class, BcelWeaver.class);
+    private static final List<Class<?>> WEAVING_CODE =
+            List.of(TargetClasses.class, Agent.class, ClassNode.class, BcelWeaver.class);
     /** The checksums of Heddle's own jars and folders, which are computed once for each process. */
     private static final Map<Path, String> OWN_CHECKSUMS = new ConcurrentHashMap<>();
+
+    /** An entry of an archive that is no class. */
+    private static final String CHECKED = "-checked";
 
     private final ClassPath classPath;
     private final Set<String> folderClasses = new HashSet<>();
@@ -41,7 +46,8 @@ final class TargetClasses {
      * @param classBytes returns the unwoven bytes of a class by its name with slashes, or null
      * @param cache the folder for archives, or null to keep classes in memory only
      */
-    TargetClasses(ClassPath classPath, Aspects aspects, Function<String, byte[]> classBytes, Path cache) {
+    TargetClasses(
+            ClassPath classPath, Aspects aspects, Function<String, byte[]> classBytes, Scopes scopes, Path cache) {
         this.classPath = classPath;
         classPath.entries().stream().filter(ClassPathEntry.Folder.class::isInstance)
                 .flatMap(ClassPathEntry::classes)
@@ -52,14 +58,25 @@ final class TargetClasses {
         String jars = cache == null ? "" : checksumOfJars(aspects);
         ofJars = ClassArchive.open(CacheFolder.archive(cache, jars));
         ofFolders = ClassArchive.open(CacheFolder.archive(cache, cache == null ? "" : checksumOfAll(jars)));
-        jarWeaver = new ClassWeaver(aspects.names(), name -> {
-            if (folderPackages.contains(packageOf(name))) {
-                jarsSeeFolders = true;
-            }
-            return classBytes.apply(name);
-        }, (name, original, woven) -> archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven));
-        folderWeaver = new ClassWeaver(aspects.names(), classBytes,
+        jarWeaver = new ClassWeaver(aspects, classBytes.compose(this::seenByJar), name -> scopes.of(seenByJar(name)),
+                (name, original, woven) -> archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven));
+        folderWeaver = new ClassWeaver(aspects, classBytes, scopes::of,
                 (name, original, woven) -> ofFolders.add(name, ClassArchive.Stored.GENERATED, woven));
+    }
+
+    private String seenByJar(String name) {
+        if (folderPackages.contains(packageOf(name))) {
+            jarsSeeFolders = true;
+        }
+        return name;
+    }
+
+    /** Runs a check of the jars, unless it has passed for the same jars before. */
+    void checkOnce(Runnable check) {
+        if (ofJars.find(CHECKED) == null && ofFolders.find(CHECKED) == null) {
+            check.run();
+            archiveOfJar().add(CHECKED, ClassArchive.Stored.GENERATED, new byte[0]);
+        }
     }
 
     private ClassArchive archiveOfJar() {
@@ -82,14 +99,14 @@ final class TargetClasses {
         if (entry == null) {
             return null;
         }
-        byte[] bytes = (inFolder ? folderWeaver : jarWeaver).prepare(name, entry, entry.read(resource));
+        byte[] bytes = (inFolder ? folderWeaver : jarWeaver).prepare(name, entry.path(), entry.read(resource));
         ClassArchive archive = inFolder ? ofFolders : archiveOfJar();
         return archive.add(name, classPath.indexOf(entry), bytes);
     }
 
     /** Weaves a class that only the parent loader has, and returns it; {@link #find} returns it from then on. */
     ClassArchive.Stored addWoven(String name, byte[] bytes) {
-        byte[] woven = jarWeaver.weave(name, bytes);
+        byte[] woven = jarWeaver.prepare(name, "Heddle's jar", bytes);
         return archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven);
     }
 

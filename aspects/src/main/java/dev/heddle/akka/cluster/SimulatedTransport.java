@@ -67,7 +67,7 @@ public final class SimulatedTransport extends RemoteTransport {
         SimulatedTransport to = wire.at(recipient.path().address());
         // Actor selections bypass the quarantine, because they may reach a new incarnation.
         boolean selection = message instanceof ActorSelectionMessage;
-        if (closed || to == null || !selection && quarantined.contains(to.uid) || isSuperfluous(message)) {
+        if (closed || to != null && !selection && quarantined.contains(to.uid) || isSuperfluous(message)) {
             return;
         }
         Object content = selection ? ((ActorSelectionMessage) message).msg() : message;
@@ -75,7 +75,7 @@ public final class SimulatedTransport extends RemoteTransport {
             SerializedMessage serialized = MessageSerializer.serialize(system(), message);
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : Serialization.serializedActorPath(sender);
-            wire.send(to, content, message instanceof SystemMessage,
+            wire.send(recipient.path().address(), content, message instanceof SystemMessage,
                     there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
         } catch (Exception e) {
             // Report the root cause: Akka's exception names only the wrapper, such as ShardingEnvelope.
@@ -113,13 +113,12 @@ public final class SimulatedTransport extends RemoteTransport {
         Object content = MessageSerializer.deserialize(system(), message);
         InternalActorRef receiver = (InternalActorRef) provider().resolveActorRef(recipient);
         ActorRef by = sender == null ? null : provider().resolveActorRef(sender);
-        wire.deliver(receiver,
-                () -> dispatcher.dispatch(InboundEnvelope$.MODULE$.apply(receiver, content, by, from.uid, null)));
+        dispatcher.dispatch(InboundEnvelope$.MODULE$.apply(receiver, content, by, from.uid, null));
     }
 
     /** Tells another node that this one has quarantined it. */
     private void refuse(SimulatedTransport other) {
-        wire.send(other, "Quarantined", false, there -> there.quarantinedBy(self()));
+        wire.send(other.wire.address(), "Quarantined", false, there -> there.quarantinedBy(self()));
     }
 
     private void quarantinedBy(UniqueAddress other) {

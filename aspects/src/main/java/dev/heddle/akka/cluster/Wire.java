@@ -14,19 +14,16 @@ public interface Wire {
     SimulatedTransport at(Address address);
 
     /**
-     * Sends a message to another node.
+     * Sends a message to another node. It is lost if no process runs there.
      *
      * @param message the message to show in traces
      * @param lossless true if the network must deliver it, unless the receiver crashes
      * @param arrives called with the receiver's transport when it arrives
      */
-    void send(SimulatedTransport to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives);
+    void send(Address to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives);
 
     /** Returns the entries of a durable store of this node. They survive crashes. */
     Map<String, SerializedMessage> durableData(String store);
-
-    /** Runs the delivery of a message to an actor. */
-    void deliver(Object receiver, Runnable delivery);
 
     /** Reports a message that cannot be serialized. */
     void failed(Throwable cause);

@@ -1,5 +1,6 @@
 package dev.heddle.akka.command;
 
+import dev.heddle.jvm.Instructions;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
@@ -133,6 +134,7 @@ final class ClassNames {
     static Object constant(Class<?> type, String name) {
         try {
             Field field = type.getDeclaredField(name);
+            Instructions.useStatics(type);
             return Modifier.isStatic(field.getModifiers()) && field.trySetAccessible() ? field.get(null) : null;
         } catch (ReflectiveOperationException e) {
             return null;

@@ -1,5 +1,6 @@
 package dev.heddle.akka.command;
 
+import dev.heddle.jvm.Instructions;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -144,6 +145,7 @@ final class Values {
         } else if (scala.collection.Iterable.class.isAssignableFrom(type)) {
             // By reflection, because the methods return other types in Scala 2.12 than in 2.13.
             Class<?> companion = Class.forName(type.getName() + "$", true, type.getClassLoader());
+            Instructions.useStatics(companion);
             Object builder = companion.getMethod("newBuilder").invoke(ClassNames.singleton(companion));
             for (Object element : elements) {
                 Builder.class.getMethod("$plus$eq", Object.class).invoke(builder, element);

@@ -19,7 +19,7 @@ import akka.persistence.SnapshotProtocol.SaveSnapshot;
 import akka.persistence.SnapshotSelectionCriteria;
 import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
-import dev.heddle.akka.jdk.Clocks;
+import dev.heddle.jvm.ClockCalls;
 import java.util.NavigableMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,7 +55,7 @@ final class SimulatedSnapshots extends AddressRef {
         } else if (message instanceof SaveSnapshot request) {
             SnapshotMetadata given = request.metadata();
             SnapshotMetadata metadata =
-                    new SnapshotMetadata(given.persistenceId(), given.sequenceNr(), Clocks.currentTimeMillis());
+                    new SnapshotMetadata(given.persistenceId(), given.sequenceNr(), ClockCalls.currentTimeMillis());
             request("save snapshot " + metadata.sequenceNr(), sender, () -> {
                 StoredObject state = StoredObject.serialized(system, request.snapshot());
                 snapshots(metadata.persistenceId()).put(metadata.sequenceNr(), new StoredSnapshot(metadata, state));

@@ -69,4 +69,13 @@ public interface Cluster {
     default Deadlock deadlock() {
         return null;
     }
+
+    /**
+     * Returns true if an actor waits in the middle of a handler, so that its state may be half changed.
+     *
+     * @param state the actor or its state, as the node's view shows it
+     */
+    default boolean isInHandler(int node, Object state) {
+        return false;
+    }
 }

@@ -69,6 +69,11 @@ final class ObservedCluster implements Cluster {
     }
 
     @Override
+    public boolean isInHandler(int node, Object state) {
+        return cluster.isInHandler(node, state);
+    }
+
+    @Override
     public int size() {
         return cluster.size();
     }

@@ -58,9 +58,11 @@ public final class ApplicationLog {
 
     /** @param cause an exception that was logged, or null */
     public void add(String level, String text, Throwable cause) {
-        if (recording) {
-            add(source.get(), level, cause == null ? text : text + ": " + StableText.of((Object) cause));
+        String line = cause == null ? text : text + ": " + StableText.of((Object) cause);
+        if (level.equals("ERROR")) {
+            remember(line + "\n");
         }
+        add(source.get(), level, line);
     }
 
     /** @param actor the source of the line, or null for the system */

@@ -71,6 +71,10 @@ final class PendingEvents {
         }
     }
 
+    long nextSerial() {
+        return history.size();
+    }
+
     List<Pending> ready() {
         return readyToRead;
     }

@@ -112,6 +112,16 @@ public final class Port {
         context.begin(owner, handled);
     }
 
+    /** Returns the {@linkplain Pending#serial serial number} that the next message, timer or task will get. */
+    public long nextSerial() {
+        return pendingEvents.nextSerial();
+    }
+
+    /** Returns true if messages take their latency, and timers fire when they are due. */
+    public boolean isTimeSimulated() {
+        return pendingEvents.time() != null;
+    }
+
     /** Reports threads that will wait forever. */
     public void deadlocked(Deadlock deadlock) {
         failures.deadlocked(deadlock);

@@ -52,6 +52,15 @@ public interface TargetSystem extends AutoCloseable {
     /** Returns the state of a node that is up, or null if the scenario defines no view. */
     NodeView view(Node node);
 
+    /**
+     * Returns true if an actor waits in the middle of a handler.
+     *
+     * @param state the actor or its state, as the node's view shows it
+     */
+    default boolean isInHandler(Node node, Object state) {
+        return false;
+    }
+
     /** Returns the number of stored changes in a node's state, or -1 if it is unknown; see {@link Cluster#revision}. */
     default long revision(Node node) {
         return -1;

@@ -311,6 +311,11 @@ public final class World implements Cluster {
     }
 
     @Override
+    public boolean isInHandler(int node, Object state) {
+        return system.isInHandler(nodes.all().get(node), state);
+    }
+
+    @Override
     public Deadlock deadlock() {
         return failures.deadlock();
     }

@@ -69,9 +69,10 @@ final class CallSites implements Opcodes {
         List<Type> values = Code.values(call.owner, call.desc, call.getOpcode() == INVOKESTATIC);
         Interception before = find(Interception.Kind.BEFORE_CALL, call.owner, call.name, values);
         if (before != null) {
+            int copies = before.handler().getParameterCount();
             InsnList handle = Code.of(calls.apply(before.handler()));
             method.instructions.insertBefore(
-                    call, values.isEmpty() ? handle : Code.withCopies(method, values, values.size(), handle));
+                    call, copies == 0 ? handle : Code.withCopies(method, values, copies, handle));
         }
         Interception instead = find(Interception.Kind.CALL, call.owner, call.name, values);
         // The handlers make the original calls, which may be implemented by calling each other.

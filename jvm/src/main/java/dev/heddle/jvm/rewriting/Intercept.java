@@ -25,7 +25,7 @@ public final class Intercept {
         Callers by() default Callers.ALL;
     }
 
-    /** Runs before each call, on every thread. */
+    /** Runs before each call, on every thread. The intercepting method may leave out all parameters. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface BeforeCall {
         String[] value();

@@ -70,9 +70,9 @@ record Interception(
     /** Returns true if the handler accepts these values, which are a receiver and arguments. */
     boolean accepts(List<Type> values) {
         Class<?>[] parameters = handler.getParameterTypes();
-        boolean fits = kind == Kind.BODY || kind == Kind.BEFORE_BODY
-                ? parameters.length <= values.size()
-                : parameters.length == values.size();
+        boolean mayOmit = kind == Kind.BODY || kind == Kind.BEFORE_BODY
+                || kind == Kind.BEFORE_CALL && parameters.length == 0;
+        boolean fits = mayOmit ? parameters.length <= values.size() : parameters.length == values.size();
         for (int i = 0; fits && i < parameters.length; i++) {
             fits = parameters[i] == Object.class
                     ? values.get(i).getSort() >= Type.ARRAY

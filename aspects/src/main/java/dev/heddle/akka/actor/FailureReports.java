@@ -1,0 +1,91 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorInitializationException;
+import akka.actor.ActorKilledException;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.UncontrolledBehavior;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Set;
+
+/** Reports the failures of actors to the engine. */
+final class FailureReports {
+    private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
+
+    private final ActorHost host;
+    private final Port port;
+
+    FailureReports(ActorHost host) {
+        this.host = host;
+        port = host.port;
+    }
+
+    /** Reports an exception that left an actor's code. */
+    void threw(ActorIdentity actor, Throwable thrown) {
+        if (isIntentional(thrown)) {
+            return;
+        }
+        if (actor.isApplication()) {
+            failed(actor.endpoint(), thrown);
+        } else if (!host.isStopping() && !isRestart(thrown)) {
+            systemActorFailed(actor.cell(), thrown);
+        }
+    }
+
+    /**
+     * Reports the failure of one of Akka's own actors, such as a journal, because nodes that need it would wait
+     * forever. If the actor cannot start, the configuration is wrong. A later failure counts as a failure of the node
+     * that the actor works for.
+     */
+    private void systemActorFailed(ActorCell actor, Throwable thrown) {
+        String name = host.nameOf("", ActorHost.pathOf(actor));
+        Endpoint user = host.system() == null ? null : port.running();
+        if (user == null || thrown instanceof ActorInitializationException) {
+            throw HookError.threw("the system actor " + name, root(thrown),
+                    "correct its class or its configuration: actors that need it would wait forever");
+        }
+        port.failed(new Failure(user.node().index(), name, root(thrown)));
+    }
+
+    /** Reports an unhandled exception, unless the node is down. */
+    private void failed(Endpoint actor, Throwable thrown) {
+        if (actor.node().up() && !host.isStopping()) {
+            UncontrolledBehavior noCluster = NoClusterException.uncontrolled(actor.name(), thrown);
+            if (noCluster != null) {
+                port.uncontrolled(noCluster);
+            }
+            port.failed(new Failure(actor.node().index(), actor.name(), root(thrown)));
+        }
+    }
+
+    /** Returns the original exception, without the exceptions that Akka wraps around it. */
+    private static Throwable root(Throwable thrown) {
+        Throwable root = thrown;
+        while (root.getCause() != null && isWrapper(root)) {
+            root = root.getCause();
+        }
+        return root;
+    }
+
+    private static boolean isWrapper(Throwable thrown) {
+        return thrown instanceof ActorInitializationException
+                || thrown instanceof InvocationTargetException
+                || TYPED_WRAPPERS.contains(thrown.getClass().getSimpleName());
+    }
+
+    /** Returns true if Akka stops an actor on purpose: by {@code Kill} or by an unhandled {@code Terminated}. */
+    private static boolean isIntentional(Throwable thrown) {
+        Throwable root = root(thrown);
+        // Compare by name, because Akka Typed has a separate DeathPactException.
+        return root instanceof ActorKilledException || root.getClass().getSimpleName().equals("DeathPactException");
+    }
+
+    /** Returns true if a singleton manager or shard threw the exception to restart itself after a timeout. */
+    private static boolean isRestart(Throwable thrown) {
+        return thrown.getClass().getSimpleName().equals("ClusterSingletonManagerIsStuck")
+                || String.valueOf(thrown.getMessage()).startsWith("Async write timed out after ");
+    }
+}

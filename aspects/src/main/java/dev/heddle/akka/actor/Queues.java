@@ -1,0 +1,87 @@
+package dev.heddle.akka.actor;
+
+import akka.dispatch.AbstractBoundedNodeQueue;
+import akka.dispatch.AbstractNodeQueue;
+import akka.dispatch.BalancingDispatcher;
+import akka.dispatch.ControlAwareMessageQueueSemantics;
+import akka.dispatch.Envelope;
+import akka.dispatch.Mailbox;
+import akka.dispatch.MessageQueue;
+import akka.dispatch.QueueBasedMessageQueue;
+import akka.dispatch.UnboundedDequeBasedMailbox;
+import akka.dispatch.UnboundedMailbox;
+import akka.dispatch.sysmsg.Create;
+import akka.dispatch.sysmsg.DeathWatchNotification;
+import akka.dispatch.sysmsg.Failed;
+import akka.dispatch.sysmsg.Recreate;
+import akka.dispatch.sysmsg.Supervise;
+import akka.dispatch.sysmsg.SystemMessage;
+import akka.dispatch.sysmsg.Terminate;
+import akka.dispatch.sysmsg.Unwatch;
+import akka.dispatch.sysmsg.Watch;
+import java.util.Locale;
+
+/** Looks into the queues of a mailbox without changing them. */
+final class Queues {
+    private Queues() {}
+
+    /** Returns the message that comes next, or null if there is none or the kind of queue does not tell. */
+    static Envelope peek(Mailbox mailbox) {
+        MessageQueue queue = mailbox.messageQueue();
+        if (queue instanceof AbstractNodeQueue<?> nodes) {
+            return (Envelope) nodes.peek();
+        } else if (queue instanceof AbstractBoundedNodeQueue<?> nodes) {
+            return (Envelope) nodes.peek();
+        } else if (queue instanceof ControlAwareMessageQueueSemantics aware && !aware.controlQueue().isEmpty()) {
+            return aware.controlQueue().peek();
+        }
+        return queue instanceof QueueBasedMessageQueue plain && !isShared(mailbox) ? plain.queue().peek() : null;
+    }
+
+    /** Returns true if several actors take messages from the queue, as those of a balancing pool do. */
+    @SuppressWarnings("deprecation")
+    private static boolean isShared(Mailbox mailbox) {
+        return mailbox.dispatcher() instanceof BalancingDispatcher;
+    }
+
+    /** Returns true if the queue keeps all messages, in the order of their arrival. */
+    static boolean isPlain(Mailbox mailbox) {
+        MessageQueue queue = mailbox.messageQueue();
+        return !isShared(mailbox) && (queue instanceof AbstractNodeQueue
+                || queue instanceof UnboundedMailbox.MessageQueue
+                || queue instanceof UnboundedDequeBasedMailbox.MessageQueue);
+    }
+
+    /** Returns true if all waiting system messages only register or unregister a child or a watcher. */
+    static boolean hasOnlyBookkeeping(Mailbox mailbox) {
+        boolean only = true;
+        for (SystemMessage message = mailbox.systemQueueGet(); message != null && only; message = message.next()) {
+            only = isBookkeeping(message);
+        }
+        return only;
+    }
+
+    private static boolean isBookkeeping(SystemMessage message) {
+        return message instanceof Supervise || message instanceof Watch || message instanceof Unwatch;
+    }
+
+    /** Returns a word for the waiting system messages: for the oldest that is no bookkeeping, if there is one. */
+    static String nameOfSystemWork(Mailbox mailbox) {
+        SystemMessage named = mailbox.systemQueueGet();
+        for (SystemMessage older = named; older != null; older = older.next()) {
+            named = isBookkeeping(older) ? named : older;
+        }
+        if (named instanceof Create) {
+            return "start";
+        } else if (named instanceof Terminate) {
+            return "stop";
+        } else if (named instanceof Recreate) {
+            return "restart";
+        } else if (named instanceof Failed) {
+            return "supervision";
+        }
+        return named instanceof DeathWatchNotification
+                ? "death-watch"
+                : named.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    }
+}

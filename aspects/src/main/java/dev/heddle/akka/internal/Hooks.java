@@ -1,0 +1,29 @@
+package dev.heddle.akka.internal;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.world.HookError;
+import java.util.function.Supplier;
+
+/** Calls the user's code. Its failures are reported with the name of the method that failed. */
+public final class Hooks {
+    private Hooks() {}
+
+    public static <T> T call(String hook, Supplier<T> body) {
+        try {
+            return body.get();
+        } catch (PowerLoss | HookError known) {
+            throw known;
+        } catch (Throwable thrown) {
+            throw HookError.threw(hook, thrown);
+        }
+    }
+
+    /** Calls a method that must not return null. */
+    public static <T> T required(String hook, Supplier<T> body) {
+        T result = call(hook, body);
+        if (result == null) {
+            throw HookError.wrong(hook, "returned null");
+        }
+        return result;
+    }
+}

@@ -1,0 +1,26 @@
+package dev.heddle.akka.process;
+
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Timer;
+
+/** A timer of the environment in which a node runs, not of the node's own code. */
+final class EnvironmentTimer extends Timer {
+    private final String name;
+    private final Runnable action;
+
+    EnvironmentTimer(Node node, String name, long deadlineNanos, Runnable action) {
+        super(node.endpoint(), deadlineNanos);
+        this.name = name;
+        this.action = action;
+    }
+
+    @Override
+    protected void perform() {
+        action.run();
+    }
+
+    @Override
+    protected String describe() {
+        return name;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.Port;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
+final class MainThread {
+    /** The number of the application's last lines that explain a failed start. */
+    private static final int LINES = 5;
+
+    private final NodeHost host;
+    private final IntFunction<Object> application;
+    private final Port port;
+    private boolean ended;
+
+    /** @param application the start-up code of a node, by the node's number from 1 */
+    MainThread(NodeHost host, IntFunction<Object> application) {
+        this.host = host;
+        this.application = application;
+        port = host.jvm().port();
+    }
+
+    void start() {
+        host.process.run(host.machine.node.endpoint(), this::run);
+    }
+
+    private void run() {
+        Object started;
+        try {
+            started = application.apply(host.machine.node.index() + 1);
+        } catch (PowerLoss | HookError known) {
+            throw known;
+        } catch (Throwable thrown) {
+            if (!isFirstStart()) {
+                throw thrown;
+            }
+            String output = lastWords("");
+            throw output.isEmpty() ? HookError.threw(what(), thrown) : HookError.threw(what(), thrown, output);
+        } finally {
+            ended = true;
+        }
+        if (host.system() == null) {
+            throw HookError.wrong("the application on " + host.name(),
+                    "started no actor system" + lastWords("; ") + "; create one in its main method");
+        }
+        host.wire.listen();
+        if (started instanceof akka.actor.typed.ActorRef<?> typed) {
+            host.reception.open(Adapter.toClassic(typed), true);
+        } else {
+            host.reception.open(started instanceof ActorRef actor ? actor : host.system().guardian(),
+                    started instanceof ActorRef);
+        }
+    }
+
+    /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
+    private boolean isFirstStart() {
+        return !ended && host.machine.node.incarnation() == 1 && port.faultFree();
+    }
+
+    /** Called when the application calls {@link System#exit}. Refuses a failed start. */
+    void exits(int status) {
+        if (status != 0 && isFirstStart()) {
+            throw HookError.wrong(what(), "called System.exit(" + status + ")" + lastWords("; "));
+        }
+    }
+
+    private String what() {
+        return "the start of " + host.name();
+    }
+
+    private String lastWords(String separator) {
+        List<String> lines = port.log().recent();
+        return lines.isEmpty() ? "" : separator + "the application's last output: "
+                + String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES), lines.size()));
+    }
+}

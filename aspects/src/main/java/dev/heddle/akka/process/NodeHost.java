@@ -1,0 +1,208 @@
+package dev.heddle.akka.process;
+
+import akka.actor.Actor;
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystemImpl;
+import akka.actor.Address;
+import akka.cluster.Cluster;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.actor.ClientRef;
+import dev.heddle.akka.actor.DroppedMessages;
+import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.akka.cluster.ClusterView;
+import dev.heddle.akka.cluster.DowningDecision;
+import dev.heddle.akka.persistence.Database;
+import dev.heddle.akka.scenario.ScenarioSystem;
+import dev.heddle.akka.service.DatabaseAdvice;
+import dev.heddle.akka.service.DatabaseCalls;
+import dev.heddle.api.Definition;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.Node;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** One process of a cluster's node, with the actor system that the application creates in it. */
+final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
+    private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
+    private static final String SHARD = "akka.cluster.sharding.Shard";
+    private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
+    private static final String REPLICATOR = "akka.cluster.ddata.Replicator";
+    private static final String USER = "/user/";
+    private static final String SYSTEM = "/system/";
+    private static final String TEMP = "/temp/";
+
+    final Machine machine;
+    final SimulatedProcess process;
+    final NodeWire wire;
+    final Reception reception;
+    private final Environment environment;
+    private final DatabaseCalls database;
+    /** The actors that the application started with {@code systemActorOf}. */
+    private final Set<ActorRef> started = new HashSet<>();
+    /** The application's running actors. */
+    private final List<Running> actors = new ArrayList<>();
+    /** The last decision of the split-brain resolver, or null. */
+    private DowningDecision downing;
+
+    /** The world outside of a process. */
+    interface Environment {
+        Definition definition();
+
+        Database database();
+
+        /** Returns the wire of a node's running process, or null. */
+        NodeWire wire(Node node);
+
+        /** Called when the application has created its actor system. */
+        void systemStarted(NodeHost host);
+    }
+
+    /** @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty */
+    private record Running(ActorIdentity actor, String unique) {}
+
+    NodeHost(Machine machine, SimulatedProcess process, Environment environment) {
+        super(process.jvm(), environment.definition().messageText(), environment.definition().corruptions());
+        this.machine = machine;
+        this.process = process;
+        this.environment = environment;
+        wire = new NodeWire(machine, process, texts(), environment::wire);
+        reception = new Reception(process);
+        database = new DatabaseCalls(this, environment.database());
+        process.attach(this);
+    }
+
+    /** Returns the process whose code is running, or null unless it belongs to a cluster. */
+    static NodeHost running() {
+        return current() instanceof NodeHost host ? host : null;
+    }
+
+    /** Called when the application has created its actor system. */
+    void created(ActorSystemImpl own) {
+        if (system() != null) {
+            throw HookError.wrong(
+                    "the application on " + name(), "started a second actor system; a node can have only one");
+        }
+        system(own);
+        machine.keep(own.settings().config());
+        DroppedMessages.report(this, own);
+        wire.systemStarted();
+        environment.systemStarted(this);
+    }
+
+    String name() {
+        return machine.node.name();
+    }
+
+    @Override
+    public SimulatedProcess process(Node node) {
+        return process;
+    }
+
+    @Override
+    public DatabaseCalls database() {
+        return database;
+    }
+
+    @Override
+    protected String responseText(Object message) {
+        return ScenarioSystem.responseText(environment.definition().commands(), message);
+    }
+
+    /** Records an actor that the application started with {@code systemActorOf}. */
+    void started(ActorRef actor) {
+        started.add(actor);
+    }
+
+    @Override
+    protected ActorIdentity identify(ActorCell cell) {
+        String type = cell.props().actorClass().getName();
+        ActorCell parent = cellOf(cell.parent());
+        String parentType = parent == null ? "" : parent.props().actorClass().getName();
+        String path = pathOf(cell);
+        String unique = parentType.equals(SHARD) ? ClusterView.ENTITY + entity(path)
+                : parentType.equals(SINGLETON_MANAGER) ? ClusterView.SINGLETON + singleton(path)
+                : "";
+        boolean application = type.equals(TYPED_ACTOR)
+                ? (path + "/").startsWith(USER) || !unique.isEmpty() || started.contains(cell.self())
+                        || parent != null && mailbox(parent).actor().isApplication()
+                : !type.startsWith("akka.");
+        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, nameOf("", path)), application);
+        // The replicator at the top has the application's distributed data. Sharding has replicators of its own.
+        if (application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length()) {
+            actors.add(new Running(actor, application ? unique : ""));
+        }
+        return actor;
+    }
+
+    /** Returns the name of a singleton, or the manager's name if the singleton has the default name. */
+    private static String singleton(String path) {
+        String[] names = path.split("/");
+        String own = names[names.length - 1];
+        return own.equals("singleton") ? names[names.length - 2] : own;
+    }
+
+    /** Returns the type and id of an entity, whose path is {@code …/TYPE/SHARD/ID}. */
+    private static String entity(String path) {
+        String[] names = path.split("/");
+        return names[names.length - 3] + "/" + names[names.length - 1];
+    }
+
+    @Override
+    public String nameOf(String address, String path) {
+        String owner = nameAt(address);
+        if (path.startsWith(ClientRef.PATH)) {
+            return Event.nodeOf(path.substring(ClientRef.PATH.length()));
+        } else if (path.startsWith(TEMP)) {
+            return owner + "/ask";
+        }
+        String folder = (path + "/").startsWith(USER) ? USER : path.startsWith(SYSTEM) ? SYSTEM : "/";
+        String below = path.substring(Math.min(path.length(), folder.length()));
+        return below.isEmpty() ? owner : owner + "/" + below;
+    }
+
+    /** Returns the name of the node at an address, or of this node if the address has no host. */
+    private String nameAt(String uri) {
+        return uri.contains("@") ? machine.addresses.nameAt(uri) : name();
+    }
+
+    /** Returns true if the node belongs to a cluster. */
+    boolean isMember() {
+        return system() != null && Cluster.get(system()).state().getMembers().iterator().hasNext();
+    }
+
+    /** Records a decision of the split-brain resolver. */
+    void recordDowning(String decision, List<Address> members) {
+        downing = new DowningDecision(decision, members.stream().map(member -> nameAt(member.toString())).toList(),
+                view().votingMembers());
+    }
+
+    /** Returns the state of the node. */
+    ClusterView view() {
+        actors.removeIf(running -> running.actor.cell().isTerminated());
+        List<String> unique = new ArrayList<>();
+        for (Running running : actors) {
+            if (!running.unique.isEmpty()) {
+                unique.add(running.unique);
+            }
+        }
+        return new ClusterView(system(), other -> nameAt(other.toString()), unique, downing,
+                () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList());
+    }
+
+    private static Object stateOf(Running running) {
+        Actor actor = running.actor.cell().actor();
+        return actor == null ? null : TypedActors.instance(actor);
+    }
+
+    /** Returns true if the actor with this state waits in the middle of a handler. */
+    boolean isInHandler(Object state) {
+        return actors.stream().anyMatch(running -> running.actor.isInHandler() && stateOf(running) == state);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.Address;
+import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.UniqueAddress;
+import com.typesafe.config.Config;
+import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.akka.cluster.SimulatedTransport;
+import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.ArrayList;
+import java.util.List;
+import scala.Option;
+
+/** The methods that the advice on the processes of a cluster calls. They change nothing for other actor systems. */
+public final class ProcessAdvice {
+    private ProcessAdvice() {}
+
+    /** Returns the configuration for a new actor system, with the node's address. */
+    public static Config config(Config applicationConfig, String name) {
+        NodeHost host = NodeHost.running();
+        return host == null
+                ? applicationConfig
+                : SimulatedJvm.withoutEffect(() -> host.machine.config(applicationConfig, name));
+    }
+
+    /** Called after an actor system has started. */
+    public static void systemCreated(ActorSystemImpl system) {
+        if (NodeHost.running() != null) {
+            NodeHost.running().created(system);
+        }
+    }
+
+    /** Called before an actor system terminates. */
+    public static void terminatesSystem() {
+        if (connection() instanceof SimulatedTransport transport) {
+            transport.beginTermination();
+        }
+    }
+
+    /** Returns the connection of a new actor system to the other nodes, or null. */
+    public static Object connect(Object system, Object provider) {
+        return NodeHost.running() == null ? null : NodeHost.running().wire.connect(system, provider);
+    }
+
+    /** Returns the connection to the other nodes of the process that is running or being observed, or null. */
+    public static Object connection() {
+        SimulatedProcess process = SimulatedProcess.current();
+        return process != null && process.attachment() instanceof NodeHost host ? host.wire.transport() : null;
+    }
+
+    /** Quarantines a node that has left gracefully. Returns false if the system is not under test. */
+    public static boolean quarantinesHarmlessly(Address address, Option<Object> uid, String reason) {
+        if (connection() instanceof SimulatedTransport transport) {
+            transport.quarantine(address, uid, reason, true);
+            return true;
+        }
+        return false;
+    }
+
+    /** Called when the split-brain resolver removes members from the cluster. */
+    public static void removes(Object decision, scala.collection.Iterable<UniqueAddress> members) {
+        if (NodeHost.running() != null) {
+            List<Address> addresses = new ArrayList<>();
+            members.foreach(member -> addresses.add(member.address()));
+            NodeHost.running().recordDowning(decision.toString(), addresses);
+        }
+    }
+
+    /** Returns the binding of a simulated HTTP server, or null. */
+    public static Object bindsHttp(Object http, Object handler, int port) {
+        return NodeHost.running() == null ? null : NodeHost.running().reception.http().bind(http, handler, port);
+    }
+
+    /** Returns the configuration cache of the running node, or null. */
+    public static ConfigResults configResults() {
+        return NodeHost.running() == null ? null : NodeHost.running().machine.configResults();
+    }
+
+    /** Called after a typed actor was started with {@code systemActorOf}, by Akka or by the application. */
+    public static void startedActor(Object actor) {
+        if (NodeHost.running() != null && isCalledByApplication()) {
+            NodeHost.running().started(Adapter.toClassic((akka.actor.typed.ActorRef<?>) actor));
+        }
+    }
+
+    private static boolean isCalledByApplication() {
+        return StackWalker.getInstance().walk(frames -> frames
+                .dropWhile(frame -> !frame.getMethodName().equals("systemActorOf"))
+                .dropWhile(frame -> frame.getMethodName().startsWith("systemActorOf"))
+                .findFirst().filter(caller -> ApplicationCode.contains(caller.getClassName())).isPresent());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.heddle.akka.runtime;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.StaticCalls;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Replaces the cache of Typesafe Config, which holds one configuration for the whole JVM. Each process may have system
+ * properties of its own, and parsing Akka's defaults again takes longer than an execution.
+ */
+public final class ConfigCache {
+    private static final int MAX_ENTRIES = 200;
+    private static final Map<Key, Config> KNOWN = new ConcurrentHashMap<>();
+
+    private record Key(ClassLoader loader, String name, Map<Object, Object> properties) {}
+
+    private ConfigCache() {}
+
+    /** Returns the system properties of the calling thread's process. */
+    public static Config systemProperties() {
+        return get(null, "system properties", () -> {
+            Properties properties = new Properties();
+            properties.putAll(StaticCalls.systemProperties());
+            // The JDK has both java.version and java.version.date, which cannot both be paths.
+            properties.keySet().removeIf(name -> name.toString().startsWith("java.version."));
+            return ConfigFactory.parseProperties(
+                    properties, ConfigParseOptions.defaults().setOriginDescription("system properties"));
+        });
+    }
+
+    /** Returns a configuration for the current system properties, and computes it on first use. */
+    public static Config get(ClassLoader loader, String name, Callable<Config> compute) {
+        Properties properties = StaticCalls.systemProperties();
+        return SimulatedJvm.withoutEffect(() -> {
+            Key key = new Key(loader, name, new HashMap<>(properties));
+            Config known = KNOWN.get(key);
+            if (known == null) {
+                known = computed(compute);
+                if (KNOWN.size() >= MAX_ENTRIES) {
+                    KNOWN.clear();
+                }
+                KNOWN.put(key, known);
+            }
+            return known;
+        });
+    }
+
+    private static Config computed(Callable<Config> compute) {
+        try {
+            return compute.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.Actor;
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.Props;
+import akka.dispatch.Envelope;
+import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.akka.internal.Hooks;
+import dev.heddle.akka.service.ServiceCalls;
+import dev.heddle.api.Definition;
+import dev.heddle.api.NodeContext;
+import dev.heddle.api.StandIn;
+import dev.heddle.harness.disk.Disk;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** A node that is a top-level actor, as the scenario sees it. */
+final class ActorNode implements NodeContext {
+    private final SharedHost host;
+    private final Definition definition;
+    private final NodeSlot slot;
+    private final Surroundings surroundings;
+    private final NodeRef ref;
+    /** The name of {@link #view} in error messages. */
+    private final String viewHook;
+    private final Function<Object, NodeView> view;
+    private final NodeActor factory;
+
+    /** @param all the nodes by name */
+    record Surroundings(World world, ServiceCalls services, Map<String, NodeRef> all) {}
+
+    ActorNode(SharedHost host, Definition definition, Node node, Surroundings surroundings) {
+        this.host = host;
+        this.definition = definition;
+        this.surroundings = surroundings;
+        slot = host.slot(node);
+        // The uid is constant over runs and incarnations, because references are equal if path and uid are.
+        ref = new NodeRef(host, host.system().guardian().path().child(name()).withUid(node.index() + 1), slot);
+        surroundings.all.put(name(), ref);
+        viewHook = "the state of " + name();
+        view = definition.view(this);
+        factory = new NodeActor(definition.actor(name()), this);
+    }
+
+    /** Creates the node's actor, and sends it the deferred watches and the first messages. */
+    void start(SimulatedProcess process) {
+        slot.begin(process);
+        process.attach(host);
+        process.run(slot.endpoint(), () -> {
+            createActor();
+            host.jvm().runDeferred();
+            if (slot.top != null) {
+                slot.earlyWatches.forEach(slot.top.cell()::sendSystemMessage);
+                definition.firstMessages(name()).forEach(this::sendFirst);
+            }
+            slot.earlyWatches.clear();
+        });
+    }
+
+    private void createActor() {
+        Props props = factory.props();
+        host.nextUid(ref.path().uid());
+        try {
+            host.system().actorOf(props, name());
+        } finally {
+            host.nextUid(0);
+        }
+    }
+
+    /** In asynchronous timing, the message gets no record, so that it is handled within the step of the start. */
+    private void sendFirst(Function<NodeContext, Object> first) {
+        Object message = Hooks.required("receivesFirst of " + name(), () -> first.apply(this));
+        Envelope envelope = Envelope.apply(message, ActorRef.noSender(), host.system());
+        ActorCell cell = slot.top.cell();
+        if (surroundings.world.simulated()) {
+            cell.sendMessage(envelope);
+        } else {
+            cell.dispatcher().dispatch(cell, envelope);
+        }
+    }
+
+    /** Returns the node's top-level actor, or null if it is not running. */
+    Actor actor() {
+        return slot.top == null ? null : slot.top.cell().actor();
+    }
+
+    /** Returns the node's state, or null if its actor is not running. */
+    NodeView view() {
+        Actor actor = actor();
+        return actor == null
+                ? null
+                : slot.process.observe(() -> Hooks.call(viewHook, () -> view.apply(TypedActors.instance(actor))));
+    }
+
+    @Override
+    public String name() {
+        return slot.node.name();
+    }
+
+    @Override
+    public List<String> nodes() {
+        return definition.nodes();
+    }
+
+    @Override
+    public ActorRef ref(String name) {
+        NodeRef named = surroundings.all.get(name);
+        if (named == null) {
+            throw HookError.wrong("the scenario", "refers to the unknown node '" + name + "' (known nodes: "
+                    + String.join(", ", nodes()) + ")");
+        }
+        return named;
+    }
+
+    @Override
+    public <T> T use(StandIn<T> service) {
+        return surroundings.services.proxy(service);
+    }
+
+    @Override
+    public Disk disk() {
+        return slot.node.disk();
+    }
+
+    @Override
+    public int incarnation() {
+        return slot.node.incarnation();
+    }
+
+    @Override
+    public long executionSeed() {
+        return surroundings.world.seed();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.heddle.akka.shared;
+
+import akka.dispatch.Envelope;
+import akka.pattern.PromiseActorRef;
+import dev.heddle.akka.actor.Receiver;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Message;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The unanswered asks of all nodes. An answer from another node has to cross the network. */
+final class PendingAsks {
+    /** Separates the node's name from the number in the path of an ask. */
+    static final String MARK = "-ask$";
+    /** Follows the node's name in the name of an ask's temporary actor. */
+    static final String ASKER = "/ask";
+
+    /** The asks by the last part of their path. */
+    private final Map<String, Ask> open = new LinkedHashMap<>();
+
+    /** Records an ask of the running node. */
+    void open(PromiseActorRef promise, SimulatedProcess process) {
+        Endpoint asker = process.jvm().port().endpoint(process.node(), process.node().name() + ASKER);
+        open.put(promise.path().name(), new Ask(promise, process, asker));
+    }
+
+    /** Returns the ask for an answer of another node, or null if Akka can handle the answer now. */
+    Receiver remoteAsk(PromiseActorRef promise, Endpoint answering) {
+        Ask ask = open.isEmpty() ? null : open.get(promise.path().name());
+        if (ask == null || ask.promise != promise) {
+            return null;
+        } else if (answering != null && answering.node() != ask.endpoint.node()) {
+            return ask;
+        }
+        open.remove(promise.path().name());
+        return null;
+    }
+
+    /** Ends the asks of crashed nodes, which would otherwise stay registered forever. */
+    void abandon() {
+        List<Ask> left = List.copyOf(open.values());
+        open.clear();
+        left.forEach(ask -> ask.promise.stop());
+    }
+
+    private record Ask(PromiseActorRef promise, SimulatedProcess process, Endpoint endpoint) implements Receiver {
+        /** Only the incarnation that asked receives the answer. */
+        @Override
+        public void accept(Envelope envelope, Message arrived) {
+            if (process.isAlive()) {
+                process.run(endpoint, () -> promise.tell(envelope.message(), envelope.sender()));
+            }
+        }
+    }
+}

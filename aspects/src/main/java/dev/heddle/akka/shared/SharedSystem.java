@@ -1,0 +1,158 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.Actor;
+import akka.actor.ActorPath;
+import akka.actor.ActorSystem;
+import akka.actor.ActorSystemImpl;
+import akka.dispatch.Envelope;
+import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.actor.AkkaMessage;
+import dev.heddle.akka.actor.ClientRef;
+import dev.heddle.akka.actor.DroppedMessages;
+import dev.heddle.akka.actor.Receiver;
+import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.akka.internal.Hooks;
+import dev.heddle.akka.persistence.PersistentActors;
+import dev.heddle.akka.runtime.StaticCounters;
+import dev.heddle.akka.scenario.DefinedScenario;
+import dev.heddle.akka.scenario.ScenarioSystem;
+import dev.heddle.akka.service.ServiceCalls;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Message;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.UncontrolledException;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.StaticState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The nodes of a scenario, in one actor system. Executions reuse that system if they leave nothing in it. */
+public final class SharedSystem extends ScenarioSystem {
+    private static final String NAME = "heddle";
+
+    private final Config config;
+    private final ClassLoader loader;
+    private final Map<String, ActorPath> clients = new HashMap<>();
+    private final List<ActorNode> nodes = new ArrayList<>();
+    private SharedHost host;
+    private ServiceCalls services;
+    /** The static state of the current execution. */
+    private StaticState statics;
+
+    public SharedSystem(DefinedScenario scenario, World world) {
+        super(scenario, world);
+        config = scenario.config();
+        loader = scenario.loader();
+        open();
+        renewStatics();
+    }
+
+    private void open() {
+        host = new SharedHost(jvm, definition, world.nodes());
+        services = new ServiceCalls(host);
+        clients.clear();
+        nodes.clear();
+        jvm.reset(newStatics(() -> 0, false));
+        jvm.observe(() -> {
+            StaticCounters.reset();
+            host.started(newSystem());
+            jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
+            ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, services, new HashMap<>());
+            world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
+            return null;
+        });
+    }
+
+    private ActorSystemImpl newSystem() {
+        String what = "the start of the actor system";
+        try {
+            return (ActorSystemImpl) jvm.background().call(null,
+                    () -> Hooks.call(what, () -> PersistentActors.prepare(ActorSystem.create(NAME, config, loader))));
+        } catch (PowerLoss refused) {
+            throw new UncontrolledException(world.uncontrolled());
+        }
+    }
+
+    private void renewStatics() {
+        statics = newStatics(world::seed, true);
+        jvm.reset(statics);
+        StaticCounters.reset();
+    }
+
+    @Override
+    public void start(Node node) {
+        nodes.get(node.index()).start(jvm.start(node, statics));
+    }
+
+    @Override
+    public void stop(Node node) {
+        host.crashed(host.slot(node));
+    }
+
+    @Override
+    protected Message message(Endpoint client, Node node, String text, int operation) {
+        ActorSystemImpl system = host.system();
+        ActorPath path = clients.computeIfAbsent(
+                client.name(), name -> system.provider().rootPath().child(ClientRef.PARENT).child(name));
+        ClientRef ref = new ClientRef(host, system.provider(), path, client, operation);
+        Envelope envelope = Envelope.apply(contents(text, ref), ref, system);
+        return new AkkaMessage.ClientCommand(client, receiver(node, text), envelope, host.texts(), text);
+    }
+
+    private Receiver receiver(Node node, String text) {
+        String path = Hooks.required("Commands.receiver(\"" + text + "\")", () -> commands.receiver(text));
+        return path.isEmpty()
+                ? host.slot(node)
+                : host.slot(node).receiver(world.port().endpoint(node, node.name() + "/" + path), path);
+    }
+
+    @Override
+    public NodeView view(Node node) {
+        return nodes.get(node.index()).view();
+    }
+
+    @Override
+    public boolean isInHandler(Node node, Object state) {
+        return host.slot(node).top != null && host.slot(node).top.isInHandler();
+    }
+
+    @Override
+    public long revision(Node node) {
+        Actor actor = nodes.get(node.index()).actor();
+        return actor == null ? -1 : PersistentActors.revision(actor, TypedActors.behavior(actor));
+    }
+
+    @Override
+    public String text(Object value) {
+        return host.texts().normalise(ObjectText.of(value));
+    }
+
+    @Override
+    public boolean terminated(Node node) {
+        ActorIdentity top = host.slot(node).top;
+        return top == null || top.cell().isTerminated();
+    }
+
+    @Override
+    public void reset() {
+        definition.resetStandIns();
+        services.reset();
+        if (!host.reset()) {
+            open();
+        }
+        renewStatics();
+    }
+
+    /** The actor system has no thread and no other resource, so it is simply left behind. */
+    @Override
+    public void close() {
+        services.reset();
+        jvm.reset(statics);
+    }
+}

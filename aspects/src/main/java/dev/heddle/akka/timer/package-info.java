@@ -1,0 +1,2 @@
+/** Akka's scheduler, in virtual time. */
+package dev.heddle.akka.timer;

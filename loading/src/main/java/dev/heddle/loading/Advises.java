@@ -1,0 +1,20 @@
+package dev.heddle.loading;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+/**
+ * Names the classes in which a piece of advice applies. Only these classes are woven. If their library is on the class
+ * path and the advice does not apply, the class path is refused, because the simulation would be incomplete.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Advises {
+    /** The names of the classes. A name that ends with {@code *} stands for all names that begin like it. */
+    String[] value();
+
+    /** The names of the advised methods, each of which the classes must declare or call. */
+    String[] method();
+
+    /** A class that exists only in the versions that need the advice. By default, any class of the same package. */
+    String ifPresent() default "";
+}
