@@ -1,8 +1,11 @@
 package dev.heddle.cases;
 
 import akka.actor.AbstractActorWithTimers;
+<<<<<<< ours
 import akka.actor.Props;
 import akka.actor.typed.javadsl.Receive;
+=======
+>>>>>>> theirs
 import dev.heddle.api.Scenario;
 import java.time.Duration;
 
@@ -26,9 +29,9 @@ final class LateReady {
         }
     }
 
-    Scenario cluster() {
-        return Scenario.cluster(1, system -> system.classicSystem().actorOf(
-                        Props.create(Store.class, () -> new Store(Duration.ofSeconds(60), Duration.ofMillis(10)))))
+    Scenario busy() {
+        return Scenario.of(Scenario.node("n1", n -> new Store(Duration.ofSeconds(60), Duration.ofMillis(10))))
+                .runsFor(Duration.ofSeconds(90))
                 .clientsSend(rng -> "write")
                 .maxCommands(1)
                 .never("wrong-answer", s -> s.answers(String.class).contains("wrong"));

@@ -3,12 +3,15 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,19 +29,27 @@ class ExecutionLengthTest {
     }
 
     @Test
-    void aSingleCommandReachesAClusterWhoseIdleTimersAreBusy() {
-        CliRun run = fuzz("cluster", "--executions 100 --no-minimize");
+    void aSingleCommandReachesASystemWhoseIdleTimersAreBusy() {
+        CliRun run = fuzz("busy", "--executions 100 --no-minimize");
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().contains("reached the limit of virtual time; 1 ended with a violation"), run.out());
     }
 
-    @Test
-    void anExplicitLimitOfDeliveriesEndsACluster() {
-        Map<?, ?> json = fuzz("cluster", "--executions 3 --max-deliveries 500 --json").json();
+    private Map<?, ?> cluster(String... limits) {
+        Stream<String> usual = Stream.of("fuzz", "cluster", "--nodes", "5", "--seed", "1", "--executions", "1",
+                "--jobs", "1", "--faults", "none", "--json", "--out", out.toString());
+        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
+                Stream.concat(usual, Stream.of(limits)).toArray(String[]::new)).json();
+    }
 
-        assertEquals(Map.of("delivery-limit", 3L), json.get("endedBy"));
-        assertTrue(seconds(json, "longestSeconds") < 10, json.toString());
+    @Test
+    void aClusterIsLimitedByVirtualTimeUnlessTheUserLimitsDeliveries() {
+        Map<?, ?> byDefault = cluster();
+        assertEquals(Map.of("time-limit", 1L), byDefault.get("endedBy"));
+        assertEquals(90, seconds(byDefault, "meanSeconds"), 1);
+
+        assertEquals(Map.of("delivery-limit", 1L), cluster("--max-deliveries", "500").get("endedBy"));
     }
 
     @Test

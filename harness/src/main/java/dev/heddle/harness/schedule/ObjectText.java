@@ -188,9 +188,12 @@ public final class ObjectText {
         } else if (before instanceof ThreadSafe one && after instanceof ThreadSafe other) {
             return sharedMemory && one.original() == other.original()
                     || same(one.snapshot(), other.snapshot(), sharedMemory);
-        } else if (before instanceof OwnText one && after instanceof OwnText other) {
-            return one.text().equals(other.text())
-                    || sharedMemory && one.parts() != null && same(one.parts(), other.parts(), true);
+        } else if (before instanceof OwnText one && after instanceof OwnText other && one.text().equals(other.text())) {
+            return true;
+        } else if (sharedMemory && before instanceof OwnText own && own.parts() != null) {
+            return same(own.parts(), after, true);
+        } else if (sharedMemory && after instanceof OwnText own && own.parts() != null) {
+            return same(before, own.parts(), true);
         } else if (before instanceof Parts some && after instanceof Parts others) {
             int length = some.values().length;
             return some.form() == others.form() && length == others.values().length && IntStream.range(0, length)

@@ -30,6 +30,7 @@ class ScheduleFormatTest {
             bugs: raft-45 raft-46
             target-options: checkquorum prevote=on
             invariants: election-safety log-matching
+            skip-invariants: durability
             check-every: 3
             violation: election-safety
 
