@@ -1,11 +1,6 @@
 package dev.heddle.cases;
 
 import akka.actor.AbstractActorWithTimers;
-<<<<<<< ours
-import akka.actor.Props;
-import akka.actor.typed.javadsl.Receive;
-=======
->>>>>>> theirs
 import dev.heddle.api.Scenario;
 import java.time.Duration;
 
