@@ -68,6 +68,7 @@ public final class Agent {
     private static void loadWhatClassLoadingCalls() {
         IdentityHashes.beforeHashCode(new Object());
         IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
+        IdentityHashes.beforeLocking(new Object());
         Instructions.enterMonitor(new Object());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();

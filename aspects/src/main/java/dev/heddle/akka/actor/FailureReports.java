@@ -3,6 +3,7 @@ package dev.heddle.akka.actor;
 import akka.actor.ActorCell;
 import akka.actor.ActorInitializationException;
 import akka.actor.ActorKilledException;
+import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
@@ -25,7 +26,7 @@ final class FailureReports {
 
     /** Reports an exception that left an actor's code. */
     void threw(ActorIdentity actor, Throwable thrown) {
-        if (isIntentional(thrown)) {
+        if (isIntentional(thrown) || root(thrown) instanceof PowerLoss) {
             return;
         }
         if (actor.isApplication()) {

@@ -27,7 +27,7 @@ public final class StaticCounters {
         PATHS.forEach((type, path) -> {
             try {
                 Number counter = (Number) read(Class.forName(type).getField("MODULE$").get(null), path);
-                COUNTERS.add(new Counter(type, counter, counter.longValue()));
+                COUNTERS.add(new Counter(counter));
             } catch (ClassNotFoundException absent) {
                 // The application does not use this module, or uses a version without this counter.
             } catch (ReflectiveOperationException e) {
@@ -48,17 +48,22 @@ public final class StaticCounters {
         return value;
     }
 
+    /** Gives all counters their initial values. */
     public static void reset() {
         COUNTERS.forEach(Counter::reset);
     }
 
-    /** Returns true if a stream was started since the last reset. Streams leave more state in the actor system. */
-    public static boolean usedByStreams() {
-        return COUNTERS.stream().anyMatch(counter -> counter.owner().startsWith("akka.stream.")
-                && counter.value().longValue() != counter.initial());
+    /** Returns an action that gives all counters the values that they have now. */
+    public static Runnable snapshot() {
+        List<Counter> now = COUNTERS.stream().map(counter -> new Counter(counter.value())).toList();
+        return () -> now.forEach(Counter::reset);
     }
 
-    private record Counter(String owner, Number value, long initial) {
+    private record Counter(Number value, long initial) {
+        Counter(Number value) {
+            this(value, value.longValue());
+        }
+
         void reset() {
             if (value instanceof AtomicInteger number) {
                 number.set((int) initial);

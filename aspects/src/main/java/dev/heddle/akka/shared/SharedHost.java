@@ -17,7 +17,6 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.ControlledCell;
 import dev.heddle.akka.actor.ScheduledMailbox;
 import dev.heddle.akka.persistence.Database;
-import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.scenario.ScenarioSystem;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
@@ -149,6 +148,8 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     void adopt(ActorRef created) {
         String path = created.path().toStringWithoutAddress();
         if (running() != null && owner(path) == null) {
+            // Streams leave counters in the system.
+            touched |= !path.startsWith(USER);
             adopted.put(path, new Adopted(running(), (InternalActorRef) created));
         }
     }
@@ -274,7 +275,6 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
         slots.forEach(NodeSlot::reset);
         adopted.clear();
         database.reset();
-        return !touched && !StaticCounters.usedByStreams()
-                && !system().guardian().underlying().getChildren().iterator().hasNext();
+        return !touched && !system().guardian().underlying().getChildren().iterator().hasNext();
     }
 }

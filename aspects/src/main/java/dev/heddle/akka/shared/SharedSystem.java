@@ -44,6 +44,7 @@ public final class SharedSystem extends ScenarioSystem {
     private ServiceCalls services;
     /** The static state of the current execution. */
     private StaticState statics;
+    private Runnable resetCounters;
 
     public SharedSystem(DefinedScenario scenario, World world) {
         super(scenario, world);
@@ -65,6 +66,7 @@ public final class SharedSystem extends ScenarioSystem {
             jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
             ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, services, new HashMap<>());
             world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
+            resetCounters = StaticCounters.snapshot();
             return null;
         });
     }
@@ -82,7 +84,7 @@ public final class SharedSystem extends ScenarioSystem {
     private void renewStatics() {
         statics = newStatics(world::seed, true);
         jvm.reset(statics);
-        StaticCounters.reset();
+        resetCounters.run();
     }
 
     @Override
