@@ -2,6 +2,7 @@ package dev.heddle.aspects;
 
 import dev.heddle.akka.AkkaLog;
 import dev.heddle.akka.Slf4jLoggers;
+import dev.heddle.harness.invariant.UnreadableException;
 import org.aspectj.lang.annotation.SuppressAjWarnings;
 
 /** Advice that adds the application's log to the record of the execution instead of printing it. */
@@ -12,6 +13,12 @@ public aspect LogCalls {
         if (!AkkaLog.takes(event)) {
             proceed(event);
         }
+    }
+
+    /** A supervisor reads the exception to log it. If that throws, the supervisor fails and hides the first failure. */
+    void around(Throwable cause) : execution(void akka.actor.SupervisorStrategy.logFailure(..))
+            && within(akka.actor.SupervisorStrategy) && args(*, *, cause, *) {
+        proceed(UnreadableException.unlessReadable(cause));
     }
 
     /** All loggers of SLF4J come from here; the application's own backend never starts. */

@@ -57,6 +57,7 @@ class HostileActorsTest {
             sets a million timers                         13  one step created 100000 messages, timers and tasks; the la
             throws without a message                      10  n threw IllegalStateException in HostileActors.exceptions
             throws without a stack                        10  n threw HostileActors$Bare: bare (without its stack)
+            throws what cannot be logged                  10  n threw HostileActors$Mute, whose methods throw IllegalSta
             throws two exceptions that cause each other   10  n threw Exception: first in HostileActors.exceptions
             throws an identity                            10  n threw IllegalStateException: lost Object in HostileActor
             throws many suppressed                        10  n threw Exception: all in HostileActors.exceptions

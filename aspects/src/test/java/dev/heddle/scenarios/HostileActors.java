@@ -259,6 +259,9 @@ public final class HostileActors {
         add("throws without a stack", () -> {
             throw new Bare("bare");
         });
+        add("throws what cannot be logged", () -> {
+            throw new Mute();
+        });
         add("throws two exceptions that cause each other", () -> {
             Exception first = new Exception("first");
             Exception second = new Exception("second", first);
@@ -302,6 +305,15 @@ public final class HostileActors {
 
         Bare(String message) {
             super(message, null, true, false);
+        }
+    }
+
+    private static final class Mute extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException();
         }
     }
 

@@ -33,6 +33,12 @@ public final class UnreadableException extends RuntimeException {
         return thrown;
     }
 
+    /** Names the class of the application's exception, not this one. */
+    @Override
+    public String toString() {
+        return getMessage();
+    }
+
     private static UnreadableException standIn(Throwable unreadable, Throwable failure) {
         UnreadableException standIn = new UnreadableException(unreadable, failure);
         try {

@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.UnreadableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
  */
 public record UncontrolledBehavior(String what, String remedy, Throwable culprit) {
     private static final int MAX_LINES = 200;
+
+    public UncontrolledBehavior {
+        culprit = UnreadableException.unlessReadable(culprit);
+    }
 
     /** Returns the stack trace of the behavior, one frame a line. */
     public List<String> stack() {
