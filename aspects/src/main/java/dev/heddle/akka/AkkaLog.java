@@ -2,7 +2,7 @@ package dev.heddle.akka;
 
 import akka.event.Logging.Error;
 import akka.event.Logging.LogEvent;
-import akka.event.Logging.LogLevel;
+import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.world.ApplicationLog;
 
 /** Adds Akka's log events to the log of the execution. */
@@ -16,7 +16,7 @@ public final class AkkaLog {
         ApplicationLog log = ApplicationLog.current();
         if (log != null && log.recording() && event instanceof LogEvent logged) {
             Throwable cause = event instanceof Error error ? error.cause() : null;
-            log.add(LEVELS[logged.level()], String.valueOf(logged.message()), cause);
+            log.add(LEVELS[logged.level()], ObjectText.of(logged.message()), cause);
         }
         return log != null;
     }

@@ -170,7 +170,7 @@ final class DrawnCommands implements Commands {
     public String response(Object message) {
         try {
             return texts.write(message);
-        } catch (IllegalArgumentException notReadable) {
+        } catch (RuntimeException notReadable) {
             return ObjectText.of(message);
         }
     }

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import akka.actor.Status;
 import dev.heddle.harness.schedule.ObjectText;
 import org.junit.jupiter.api.Test;
+import scala.MatchError;
 import scala.Option;
+import scala.Product;
 import scala.Some;
 import scala.Tuple2;
 import scala.collection.immutable.HashSet$;
-import scala.collection.immutable.List$;
 import scala.collection.immutable.List;
+import scala.collection.immutable.List$;
 import scala.collection.immutable.Map$;
 import scala.util.Left;
 
@@ -67,5 +69,33 @@ class ScalaTextTest {
     void immutableValuesAreNotCaptured() {
         List<Object> constant = list("a", new Item(2), new Some<>(1));
         assertSame(constant, ObjectText.capture(constant));
+    }
+
+    /** Fails like {@code Deploy} in Akka 2.6.0, which counts an element that it does not have. */
+    private static final class Miscounted implements Product {
+        @Override
+        public int productArity() {
+            return 1;
+        }
+
+        @Override
+        public Object productElement(int index) {
+            throw new MatchError(index);
+        }
+
+        @Override
+        public boolean canEqual(Object other) {
+            return false;
+        }
+
+        @Override
+        public String toString() {
+            return "Miscounted()";
+        }
+    }
+
+    @Test
+    void aCaseClassWhoseElementsCannotBeReadShowsItsOwnText() {
+        assertText("Some(Miscounted())", new Some<>(new Miscounted()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.schedule.ObjectText;
 import java.util.function.BiConsumer;
 
 /**
@@ -19,7 +20,7 @@ public interface NodeView {
         String[] first = {null};
         fields((name, value) -> {
             if (first[0] == null && value instanceof Enum<?>) {
-                first[0] = value.toString();
+                first[0] = ObjectText.of(value);
             }
         });
         return first[0];

@@ -20,11 +20,14 @@ final class Fields {
         @Override
         protected Map<Field, String> computeValue(Class<?> type) {
             Map<Field, String> names = new LinkedHashMap<>();
-            for (Field field : all(type)) {
-                if (!ObjectType.isInLibrary(field.getDeclaringClass())) {
-                    field.setAccessible(true);
-                    names.put(field, name(field));
+            try {
+                for (Field field : all(type)) {
+                    if (!ObjectType.isInLibrary(field.getDeclaringClass()) && field.trySetAccessible()) {
+                        names.put(field, name(field));
+                    }
                 }
+            } catch (LinkageError unreadable) {
+                // The type of a field is not on the class path, so reflection shows none of the fields.
             }
             return names;
         }

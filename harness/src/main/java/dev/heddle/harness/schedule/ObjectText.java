@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * <p>An object's own {@code toString} is used unless it shows an identity hash. Otherwise, and for collections, records
  * and case classes, the text is made of the object's contents: {@code Store{amount=2}}. Sets and maps without a defined
  * order are sorted by the texts of their elements. An ellipsis replaces cycles and parts beyond the depth or size
- * limit.
+ * limit. If a method of an object throws, the text names the exception instead of that object's contents.
  *
  * <p>{@link #capture} takes a snapshot of a mutable object for rendering later.
  */
@@ -86,11 +86,12 @@ public final class ObjectText {
         } else {
             ObjectType type = ObjectType.of(object);
             String own = type.ownText(object);
-            if (own != null) {
-                out.append(own);
+            Parts parts = own == null ? type.parts(object) : null;
+            if (parts == null) {
+                out.append(own == null ? ObjectType.text(object) : own);
             } else {
                 path.push(object);
-                append(type.parts(object), out);
+                append(parts, out);
                 path.pop();
             }
         }
@@ -125,7 +126,7 @@ public final class ObjectText {
         }
         Parts parts = type.parts(object);
         if (parts == null) {
-            return new OwnText(type.ownText(object));
+            return new OwnText(of(object));
         }
         path.push(object);
         boolean constant = capture(parts) && type.isFixed();

@@ -30,7 +30,12 @@ final class ObjectType {
     private static final ClassValue<ObjectType> TYPES = new ClassValue<>() {
         @Override
         protected ObjectType computeValue(Class<?> type) {
-            return new ObjectType(type);
+            try {
+                return new ObjectType(type);
+            } catch (LinkageError unreadable) {
+                // The type of a field or parameter is not on the class path, so treat the class as having only a text.
+                return get(String.class);
+            }
         }
     };
 
@@ -72,27 +77,43 @@ final class ObjectType {
         return fixed;
     }
 
+    /** Returns the parts of an object, or null if the class has none or reading them fails. */
     Parts parts(Object object) {
-        return contents == null ? null : contents.apply(object);
+        try {
+            return contents == null ? null : contents.apply(object);
+        } catch (Throwable unreadable) {
+            StableText.passOn(unreadable);
+            return null;
+        }
     }
 
-    /** Returns the result of {@code toString}, or null if the text must be built from the object's parts. */
+    /** Returns the result of {@code toString}, or null if the text should be built from the object's parts. */
     String ownText(Object object) {
         if (contents == null) {
             return object instanceof Future<?> || object instanceof CompletionStage<?> ? "Future" : text(object);
         }
-        if (ownText == null) {
-            ownText = !text(object).equals(parts(object).generatedText());
-        }
-        String text = ownText ? text(object) : null;
+        String text = hasOwnText(object) ? text(object) : null;
         return text == null || text.indexOf('@') >= 0 && !StableText.of(text).equals(text) ? null : text;
     }
 
+    private boolean hasOwnText(Object object) {
+        if (ownText == null) {
+            try {
+                ownText = !contents.apply(object).generatedText().equals(object.toString());
+            } catch (Throwable unreadable) {
+                // This object tells nothing about its class. Its parts are shown as far as they can be read.
+                StableText.passOn(unreadable);
+                return false;
+            }
+        }
+        return ownText;
+    }
+
     /** Calls the object's {@code toString}. */
-    private static String text(Object object) {
+    static String text(Object object) {
         try {
             String text = String.valueOf(object);
-            return text == null ? "null" : text;
+            return text == null ? "null" : BareHashes.replaced(text, object);
         } catch (Throwable e) {
             StableText.passOn(e);
             return object.getClass().getName() + "{toString threw " + e.getClass().getName() + "}";

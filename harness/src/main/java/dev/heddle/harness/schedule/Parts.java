@@ -8,6 +8,9 @@ import java.util.function.IntFunction;
 record Parts(Form form, Object[] values) {
     private static final int MAX_ELEMENTS = 100;
 
+    /** The initial values of primitive fields. */
+    private static final List<Object> UNSET = List.of(false, '\0', (byte) 0, (short) 0, 0, 0L, 0f, 0d);
+
     /**
      * The format of the parts.
      *
@@ -45,8 +48,7 @@ record Parts(Form form, Object[] values) {
     /** Returns true if the part may be a lazily computed field that was still unset in the snapshot. */
     boolean isEmptyCache(int part) {
         Object value = values[part];
-        return form.caches().get(part) && (value == null || value.equals(false) || value.equals('\0')
-                || value instanceof Number number && number.doubleValue() == 0);
+        return form.caches().get(part) && (value == null || UNSET.stream().anyMatch(unset -> unset.equals(value)));
     }
 
     /** Returns the text that the generated {@code toString} of a record or case class would return. */

@@ -52,7 +52,7 @@ final class ScalaParts {
         try {
             return product.getMethod("productElement", int.class).invoke(object, i);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+            throw failure(e);
         }
     }
 
@@ -92,8 +92,13 @@ final class ScalaParts {
         try {
             return type.getMethod(method).invoke(object);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+            throw failure(e);
         }
+    }
+
+    private static IllegalStateException failure(ReflectiveOperationException e) {
+        StableText.passOn(e.getCause());
+        return new IllegalStateException(e);
     }
 
     /** Returns the supertype with this name, or null. */

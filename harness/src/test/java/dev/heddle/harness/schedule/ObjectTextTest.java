@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -245,5 +246,41 @@ class ObjectTextTest {
     void dataWithAnAtSignIsNoIdentityHash() {
         assertEquals("Put[orderId@17, ann@abc.org]", StableText.of("Put[orderId@17, ann@abc.org]"));
         assertEquals("a.Cart [I a.cart", StableText.of("a.Cart@1f [I@7 a.cart@5e91993f"));
+    }
+
+    /** Shows its identity hash as Akka's kill switches and stream ports do. */
+    static final class Switch {
+        @Override
+        public String toString() {
+            return "Switch(" + hashCode() + ", " + Integer.toHexString(hashCode()) + ")";
+        }
+    }
+
+    @Test
+    void bareIdentityHashesAreReplacedButOtherNumbersStay() {
+        assertText("Switch(1, 1)", new Switch());
+        assertText("custom [1826771953, Switch(1, 1)]", new Custom(List.of(1826771953, new Switch())));
+    }
+
+    static final class Unreadable extends AbstractList<Object> {
+        @Override
+        public Object get(int index) {
+            throw new IllegalStateException();
+        }
+
+        @Override
+        public int size() {
+            return 1;
+        }
+    }
+
+    record Pair(Object first, Object second) {}
+
+    @Test
+    void aValueThatCannotBeReadLeavesTheRestOfTheText() {
+        String text = "Pair[first=" + Unreadable.class.getName()
+                + "{toString threw java.lang.IllegalStateException}, second=Tick]";
+        assertText(text, new Pair(new Unreadable(), new Tick()));
+        assertText(text, ObjectText.capture(new Pair(new Unreadable(), new Tick())));
     }
 }

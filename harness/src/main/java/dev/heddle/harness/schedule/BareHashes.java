@@ -1,0 +1,101 @@
+package dev.heddle.harness.schedule;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Replaces identity hashes that an object's {@code toString} shows as bare numbers, as in {@code
+ * SingleKillSwitch(1826771953)}. Only the objects can tell such a number from data, so the text is compared with the
+ * hashes of the object and of the objects that it refers to.
+ */
+final class BareHashes {
+    /** Matches a decimal or hexadecimal hash. {@link StableText} removes those that follow an at sign. */
+    private static final Pattern CANDIDATE = Pattern.compile("(?<![0-9A-Za-z@])[0-9a-f]{4,10}(?![0-9A-Za-z])");
+
+    /** The hash of every object with {@code -XX:hashCode=2}, so that an audit sees the same text in such a JVM. */
+    private static final String REPLACEMENT = "1";
+
+    private static final int MAX_OBJECTS = 200;
+
+    private static final ClassValue<List<Field>> REFERENCES = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                    .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive())
+                    .filter(Field::trySetAccessible)
+                    .toList();
+        }
+    };
+
+    private BareHashes() {}
+
+    /** Returns the text of an object without the identity hashes in it. */
+    static String replaced(String text, Object object) {
+        if (isValue(object) || !CANDIDATE.matcher(text).find()) {
+            return text;
+        }
+        Set<String> hashes = new HashSet<>();
+        for (Object reached : reachable(object)) {
+            int hash = System.identityHashCode(reached);
+            hashes.addAll(List.of(Integer.toString(hash), Integer.toHexString(hash)));
+        }
+        return CANDIDATE.matcher(text).replaceAll(found -> hashes.contains(found.group()) ? REPLACEMENT : "$0");
+    }
+
+    /** Returns true for strings, numbers, actor references and other values of libraries, which show no hash. */
+    private static boolean isValue(Object object) {
+        return object == null || object instanceof Comparable && ObjectType.isInLibrary(object.getClass());
+    }
+
+    /** Returns the object and the objects that it refers to, the nearest first. */
+    private static List<Object> reachable(Object root) {
+        List<Object> objects = new ArrayList<>(List.of(root));
+        Set<Object> known = Collections.newSetFromMap(new IdentityHashMap<>());
+        known.add(root);
+        for (int i = 0; i < objects.size() && objects.size() < MAX_OBJECTS; i++) {
+            for (Object next : references(objects.get(i))) {
+                if (!isValue(next) && known.add(next)) {
+                    objects.add(next);
+                }
+            }
+        }
+        return objects;
+    }
+
+    private static List<?> references(Object object) {
+        try {
+            Stream<?> references;
+            if (object instanceof Object[] array) {
+                references = Stream.of(array);
+            } else if (object instanceof Collection<?> collection) {
+                references = collection.stream();
+            } else if (object instanceof Map<?, ?> map) {
+                references = Stream.concat(map.keySet().stream(), map.values().stream());
+            } else if (object instanceof Optional<?> optional) {
+                references = optional.stream();
+            } else if (object instanceof AtomicReference<?> reference) {
+                references = Stream.of(reference.get());
+            } else {
+                references = REFERENCES.get(object.getClass()).stream().map(field -> Fields.value(field, object));
+            }
+            return references.limit(MAX_OBJECTS).toList();
+        } catch (Throwable unreadable) {
+            StableText.passOn(unreadable);
+            return List.of();
+        }
+    }
+}
