@@ -5,6 +5,7 @@ import dev.heddle.api.Definition;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioMethods;
 import dev.heddle.api.Setup;
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -122,7 +123,8 @@ public final class ScenarioTargets implements TargetFactory {
             return (Scenario) method.invoke(instance, arguments);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException refused) {
-                throw refused;
+                String causes = CauseChain.causes(refused, Throwable::toString);
+                throw causes.isEmpty() ? refused : new IllegalArgumentException(refused.getMessage() + causes, refused);
             }
             throw refusal(name, e.getCause());
         } catch (IllegalAccessException e) {

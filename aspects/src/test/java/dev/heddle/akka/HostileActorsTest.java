@@ -58,7 +58,7 @@ class HostileActorsTest {
             throws without a message                      10  n threw IllegalStateException in HostileActors.exceptions
             throws without a stack                        10  n threw HostileActors$Bare: bare (without its stack)
             throws what cannot be logged                  10  n threw HostileActors$Mute, whose methods throw IllegalSta
-            throws two exceptions that cause each other   10  n threw Exception: first in HostileActors.exceptions
+            throws two exceptions that cause each other   10  n threw Exception: first in HostileActors.exceptions, caus
             throws an identity                            10  n threw IllegalStateException: lost Object in HostileActor
             throws many suppressed                        10  n threw Exception: all in HostileActors.exceptions
             throws a checked exception                    10  n threw java.io.IOException: disk full in HostileActors.ex

@@ -1,5 +1,6 @@
 package dev.heddle.invariants;
 
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Failure;
@@ -52,7 +53,8 @@ final class NoUncaughtException implements Invariant {
                 .map(missing -> MissingClass.explain(failure.actor(), missing))
                 .orElseGet(() -> Text.line(failure.actor() + " threw " + StableText.of(thrown) + wrapped)
                         + (frame == null ? "" : " in " + frame)
-                        + (isWithoutStack(origin) ? " (without its stack)" : ""));
+                        + (isWithoutStack(origin) ? " (without its stack)" : "")
+                        + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
         return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail);
     }
 

@@ -59,6 +59,13 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
+    void namesTheCausesOfTheApplicationsException() {
+        Throwable thrown = at(new Exception("cannot start", new Error("db.url is missing")), "app.Server.start");
+        assertEquals("n2/worker threw java.lang.Exception: cannot start in app.Server.start,"
+                + " caused by java.lang.Error: db.url is missing", thrown(thrown).detail());
+    }
+
+    @Test
     void usesTheClassIfThereAreNoFrames() {
         assertEquals("java.lang.Error", thrown(at(new Error(), "akka.actor.ActorCell.invoke")).kind());
     }

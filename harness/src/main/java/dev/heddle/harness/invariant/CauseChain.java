@@ -1,6 +1,11 @@
 package dev.heddle.harness.invariant;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -12,6 +17,28 @@ public final class CauseChain {
 
     /** Returns true if the exception or one of its first causes matches. */
     public static boolean anyMatch(Throwable thrown, Predicate<Throwable> condition) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).anyMatch(condition);
+        return of(thrown).anyMatch(condition);
+    }
+
+    /**
+     * Returns the causes of an exception as the end of a sentence about it: {@code , caused by B, caused by C}. Omits
+     * a cause whose text the previous exception repeats, as most wrappers do.
+     *
+     * @param text renders one cause
+     */
+    public static String causes(Throwable thrown, Function<Throwable, String> text) {
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Throwable> chain = of(UnreadableException.unlessReadable(thrown)).takeWhile(seen::add).toList();
+        StringBuilder causes = new StringBuilder();
+        for (int i = 1; i < chain.size(); i++) {
+            if (!chain.get(i - 1).toString().contains(chain.get(i).toString())) {
+                causes.append(", caused by ").append(text.apply(chain.get(i)));
+            }
+        }
+        return causes.toString();
+    }
+
+    private static Stream<Throwable> of(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

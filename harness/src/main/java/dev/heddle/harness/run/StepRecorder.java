@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.run.NodeState.DiskUse;
@@ -51,7 +52,8 @@ final class StepRecorder {
     }
 
     private static Uncaught uncaught(Failure failure) {
-        return failure == null ? null : new Uncaught(failure.actor(), StableText.of(failure.cause()));
+        return failure == null ? null : new Uncaught(
+                failure.actor(), StableText.of(failure.cause()) + CauseChain.causes(failure.cause(), StableText::of));
     }
 
     private NodeChange change(Node node, World world) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.UnreadableException;
 
 /**
@@ -21,7 +22,8 @@ public final class HookError extends VirtualMachineError {
         Throwable readable = UnreadableException.unlessReadable(thrown);
         String message = MissingClass.of(readable)
                 .map(missing -> MissingClass.explain(hook, missing))
-                .orElseGet(() -> hook + " threw " + readable + topFrame(readable));
+                .orElseGet(() ->
+                        hook + " threw " + located(readable) + CauseChain.causes(readable, HookError::located));
         return new HookError(message, readable);
     }
 
@@ -33,6 +35,10 @@ public final class HookError extends VirtualMachineError {
     /** Returns the error for a hook that returned an invalid result instead of throwing. */
     public static HookError wrong(String hook, String did) {
         return new HookError(hook + " " + did, null);
+    }
+
+    private static String located(Throwable thrown) {
+        return thrown + topFrame(thrown);
     }
 
     /** Returns the first frame outside the JDK. */

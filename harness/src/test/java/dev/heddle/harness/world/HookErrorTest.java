@@ -21,4 +21,18 @@ class HookErrorTest {
         assertTrue(message(new NoClassDefFoundError("Could not initialize class com.example.Shop"))
                 .startsWith("com.example.ShopScenario.define threw java.lang.NoClassDefFoundError: Could not"));
     }
+
+    private static Throwable withoutStack(Throwable thrown) {
+        thrown.setStackTrace(new StackTraceElement[0]);
+        return thrown;
+    }
+
+    @Test
+    void allCausesAreNamedOnce() {
+        Throwable root = withoutStack(new Error("db.url is missing"));
+        Throwable wrapper = withoutStack(new Exception(root));
+        assertEquals("com.example.ShopScenario.define threw java.lang.IllegalStateException: cannot start, caused by"
+                        + " java.lang.Exception: java.lang.Error: db.url is missing",
+                message(withoutStack(new IllegalStateException("cannot start", wrapper))));
+    }
 }
