@@ -34,7 +34,7 @@ class AkkaMessage extends Message {
     protected String changedText() {
         return state == envelope.message() || duplicated || from() == to()
                 ? null
-                : texts.changed(state, envelope.message());
+                : texts.changed(state, envelope.message(), from().node() == to().node());
     }
 
     @Override

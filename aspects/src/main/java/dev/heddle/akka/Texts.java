@@ -33,8 +33,8 @@ final class Texts {
         custom = registry.definition().messageText();
     }
 
-    /** The result of the scenario's {@code messageText} for a mutable message. */
-    private record CustomText(String text) {}
+    /** The result of the scenario's {@code messageText} for a mutable message, with a snapshot of the message. */
+    private record CustomText(String text, Object snapshot) {}
 
     /**
      * Returns a snapshot of a message for {@link #text}, or the message itself if it is immutable. Removes Akka's
@@ -46,7 +46,7 @@ final class Texts {
                 ? payload
                 : PersistenceMessages.withoutEnvelope(Wrapping.sent(payload));
         Object state = ObjectText.capture(sent);
-        return custom == null || state == sent ? state : new CustomText(custom(sent));
+        return custom == null || state == sent ? state : new CustomText(custom(sent), state);
     }
 
     /** Returns the text of a snapshot. */
@@ -57,11 +57,18 @@ final class Texts {
         return normalise(custom == null ? ObjectText.of(state) : custom(state));
     }
 
-    /** Returns the current text of a message if it differs from the snapshot, otherwise null. */
-    String changed(Object state, Object payload) {
+    /**
+     * Returns the current text of a message if it differs from the snapshot, otherwise null.
+     *
+     * @param withinNode true if sender and receiver may share thread-safe objects
+     */
+    String changed(Object state, Object payload, boolean withinNode) {
         Object present = state(payload);
-        boolean differs = state instanceof CustomText ? !state.equals(present) : ObjectText.differ(state, present);
-        return differs ? text(present) : null;
+        return ObjectText.differ(snapshot(state), snapshot(present), withinNode) ? text(present) : null;
+    }
+
+    private static Object snapshot(Object state) {
+        return state instanceof CustomText known ? known.snapshot() : state;
     }
 
     private String custom(Object sent) {

@@ -62,6 +62,12 @@ class VerdictsTest {
         Bundled.of(Basket.class.getName(), Basket.SHARED).breaks("no-changed-message", SEEDS, 20);
     }
 
+    @Test
+    void aThreadSafeHandleMayBeSharedOnlyWithinANode() {
+        Bundled.of(SharedCounter.class.getName()).isSilent(20);
+        Bundled.of(SharedCounter.class.getName(), SharedCounter.REMOTE).find("no-changed-message", 1, 20);
+    }
+
     /** The receiver changes each message that it gets, and the schedule still shows what was sent. */
     @Test
     void messageIsIdentifiedByItsFieldsAtSendTime() {

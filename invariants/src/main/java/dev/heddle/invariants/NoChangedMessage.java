@@ -12,7 +12,8 @@ import dev.heddle.harness.invariant.Violation;
  * race, and behaves differently once the actors run in separate processes.
  *
  * <p>There are no false alarms: messages that an actor sends to itself and messages that the network duplicated are
- * not judged, and values computed on first use, such as a hash, do not count as changes.
+ * not judged. Values computed on first use, such as a hash, do not count as changes. Neither do changes within
+ * thread-safe objects, such as an {@code AtomicLong}, if sender and receiver are on the same node.
  */
 final class NoChangedMessage implements Invariant {
     static final String ID = "no-changed-message";
@@ -31,8 +32,9 @@ final class NoChangedMessage implements Invariant {
     }
 
     private static Violation violation(ChangedMessage message) {
-        return new Violation(ID, message.nodes(), message.kind(), message.from() + " sent " + Text.line(message.sent())
-                + " to " + message.to() + ", which received " + Text.line(message.received())
-                + ": the message changed on its way because it shares mutable state");
+        return new Violation(ID, message.nodes(), message.kind(),
+                message.from() + " sent " + Text.contrasted(message.sent(), message.received()) + " to " + message.to()
+                        + ", which received " + Text.contrasted(message.received(), message.sent())
+                        + ": the message changed on its way because it shares mutable state");
     }
 }

@@ -24,23 +24,35 @@ public final class ObjectText {
     private static final int MAX_OBJECTS = 1_000;
     private static final String ELLIPSIS = "…";
 
-    /** A snapshot of an object that overrides {@code toString}. */
-    private record OwnText(String text) {
+    /** The snapshot of a part that lies beyond a limit. */
+    private static final Object CUT = new OwnText(ELLIPSIS, null);
+
+    /**
+     * A snapshot of an object that overrides {@code toString}.
+     *
+     * @param parts the snapshots of its parts if some are thread-safe, otherwise null
+     */
+    private record OwnText(String text, Parts parts) {
         @Override
         public String toString() {
             return text;
         }
     }
 
+    /** A snapshot of a thread-safe object, such as an {@code AtomicLong}. */
+    private record ThreadSafe(Object original, Object snapshot) {}
+
     /** The objects that contain the current one. */
     private final Deque<Object> path = new ArrayDeque<>();
     private int objects;
+    private int threadSafeObjects;
 
     private ObjectText() {}
 
     /** Returns the text of an object or of a {@linkplain #capture snapshot}. */
     public static String of(Object object) {
-        String own = object instanceof Parts ? null : ObjectType.of(object).ownText(object);
+        boolean snapshot = object instanceof Parts || object instanceof OwnText || object instanceof ThreadSafe;
+        String own = snapshot ? null : ObjectType.of(object).ownText(object);
         if (own != null) {
             return own;
         }
@@ -71,13 +83,21 @@ public final class ObjectText {
         return ObjectType.of(object).isConstant() ? object : new ObjectText().captured(object);
     }
 
-    /** Returns true if the texts of two snapshots differ. */
-    public static boolean differ(Object before, Object after) {
-        return !same(before, after) && !of(before).equals(of(after));
+    /**
+     * Returns true if the texts of two snapshots differ.
+     *
+     * @param sharedMemory true to ignore changes within thread-safe objects
+     */
+    public static boolean differ(Object before, Object after, boolean sharedMemory) {
+        return !same(before, after, sharedMemory) && !of(before).equals(of(after));
     }
 
     private void append(Object object, StringBuilder out) {
-        if (isTooMuch(object)) {
+        if (object instanceof ThreadSafe safe) {
+            append(safe.snapshot(), out);
+        } else if (object instanceof OwnText own) {
+            out.append(isTooMuch(object) ? ELLIPSIS : own.text());
+        } else if (isTooMuch(object)) {
             out.append(ELLIPSIS);
         } else if (object instanceof Parts parts) {
             path.push(object);
@@ -119,25 +139,27 @@ public final class ObjectText {
             return capture(pair) ? pair : new Parts(pair.form(), pair.values());
         }
         ObjectType type = ObjectType.of(object);
-        if (type.isConstant()) {
-            return object;
-        } else if (isTooMuch(object)) {
-            return ELLIPSIS;
-        }
+        threadSafeObjects += type.isThreadSafe() ? 1 : 0;
+        Object snapshot = type.isConstant() ? object : isTooMuch(object) ? CUT : captured(object, type);
+        return type.isThreadSafe() && snapshot != object ? new ThreadSafe(object, snapshot) : snapshot;
+    }
+
+    private Object captured(Object object, ObjectType type) {
         Parts parts = type.parts(object);
         if (parts == null) {
-            return new OwnText(of(object));
+            return new OwnText(of(object), null);
         }
+        int threadSafeBefore = threadSafeObjects;
         path.push(object);
         boolean constant = capture(parts) && type.isFixed();
         path.pop();
         if (isCutArbitrarily(parts)) {
-            return ELLIPSIS;
+            return CUT;
         } else if (constant) {
             return object;
         }
         String own = type.ownText(object);
-        return own == null ? parts : new OwnText(own);
+        return own == null ? parts : new OwnText(own, threadSafeObjects > threadSafeBefore ? parts : null);
     }
 
     /** Replaces mutable parts by snapshots. Returns true if all parts are immutable. */
@@ -160,15 +182,24 @@ public final class ObjectText {
         return ++objects > MAX_OBJECTS || path.size() == MAX_DEPTH || path.stream().anyMatch(outer -> outer == object);
     }
 
-    private static boolean same(Object before, Object after) {
-        if (before == after) {
+    private static boolean same(Object before, Object after, boolean sharedMemory) {
+        if (before == after || before == CUT || after == CUT) {
             return true;
+        } else if (before instanceof ThreadSafe one && after instanceof ThreadSafe other) {
+            return sharedMemory && one.original() == other.original()
+                    || same(one.snapshot(), other.snapshot(), sharedMemory);
+        } else if (before instanceof OwnText one && after instanceof OwnText other && one.text().equals(other.text())) {
+            return true;
+        } else if (sharedMemory && before instanceof OwnText own && own.parts() != null) {
+            return same(own.parts(), after, true);
+        } else if (sharedMemory && after instanceof OwnText own && own.parts() != null) {
+            return same(before, own.parts(), true);
         } else if (before instanceof Parts some && after instanceof Parts others) {
             int length = some.values().length;
             return some.form() == others.form() && length == others.values().length && IntStream.range(0, length)
-                    .allMatch(i -> same(some.values()[i], others.values()[i]) || some.isEmptyCache(i));
+                    .allMatch(i -> same(some.values()[i], others.values()[i], sharedMemory) || some.isEmptyCache(i));
         }
-        return (before instanceof OwnText || before instanceof Number || before instanceof String
-                || before instanceof Boolean || before instanceof Character) && before.equals(after);
+        return (before instanceof Number || before instanceof String || before instanceof Boolean
+                || before instanceof Character) && before.equals(after);
     }
 }

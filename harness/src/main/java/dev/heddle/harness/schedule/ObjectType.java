@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The facts that {@link ObjectText} needs about a class: how to read its contents, and whether it is mutable. */
 final class ObjectType {
@@ -27,6 +29,10 @@ final class ObjectType {
     private static final Form ENTRY = new Form("", "=", "");
     private static final Form EMPTY_OPTIONAL = new Form("Optional.empty", "", "");
     private static final Form OPTIONAL = new Form("Optional[", "", "]");
+    /** The beginnings of the names of classes that threads may share. */
+    private static final List<String> THREAD_SAFE = List.of(
+            "java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent.");
+
     private static final ClassValue<ObjectType> TYPES = new ClassValue<>() {
         @Override
         protected ObjectType computeValue(Class<?> type) {
@@ -44,6 +50,7 @@ final class ObjectType {
     private final boolean constant;
     private final boolean fixed;
     private final boolean data;
+    private final boolean threadSafe;
     /** True if {@code toString} is handwritten. For records and case classes, null until first use. */
     private Boolean ownText;
 
@@ -55,6 +62,8 @@ final class ObjectType {
         constant = contents == null ? !isMutableValue(type) : value && Fields.areConstant(type);
         fixed = constant || (value ? Fields.areFinal(type) : isImmutableCollection(type));
         data = contents != null || type == Void.class || Comparable.class.isAssignableFrom(type);
+        threadSafe = !type.isEnum() && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .anyMatch(c -> THREAD_SAFE.stream().anyMatch(c.getName()::startsWith));
         ownText = type.isRecord() || ScalaParts.isProduct(type) ? null : (Boolean) declaresText(type);
     }
 
@@ -65,6 +74,11 @@ final class ObjectType {
     /** Returns true for values and application objects, false for library objects such as loggers. */
     boolean isData() {
         return data;
+    }
+
+    /** Returns true if the class is made for changes by several threads. */
+    boolean isThreadSafe() {
+        return threadSafe;
     }
 
     /** Returns true if the class is deeply immutable. */

@@ -66,8 +66,12 @@ final class FailureTracker {
         return changed;
     }
 
-    /** Records that a message which is about to be delivered has changed since it was sent. */
-    void changed(Message message, String received) {
+    /** Records a message that is about to be delivered, if its text has changed since it was sent. */
+    void delivers(Message message) {
+        String received = message.changedText();
+        if (received == null || received.equals(message.text())) {
+            return;
+        }
         List<String> nodes = Stream.of(message.from(), message.to())
                 .filter(endpoint -> endpoint.node() != null)
                 .map(endpoint -> endpoint.node().name())

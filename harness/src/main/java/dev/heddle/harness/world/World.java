@@ -384,10 +384,7 @@ public final class World implements Cluster {
 
     void deliver(Message message) {
         network.remove(message);
-        String changed = message.changedText();
-        if (changed != null) {
-            failures.changed(message, changed);
-        }
+        failures.delivers(message);
         handOver(message, message.to());
     }
 

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ObjectTextTest {
@@ -81,6 +83,10 @@ class ObjectTextTest {
 
     private static void assertText(String expected, Object object) {
         assertEquals(expected, ObjectText.of(object));
+    }
+
+    private static boolean differ(Object before, Object after) {
+        return ObjectText.differ(before, after, false);
     }
 
     @Test
@@ -169,13 +175,13 @@ class ObjectTextTest {
         Object custom = new Custom(items);
         Object before = ObjectText.capture(plain);
         Object customBefore = ObjectText.capture(custom);
-        assertFalse(ObjectText.differ(before, ObjectText.capture(plain)));
-        assertFalse(ObjectText.differ(customBefore, ObjectText.capture(custom)));
+        assertFalse(differ(before, ObjectText.capture(plain)));
+        assertFalse(differ(customBefore, ObjectText.capture(custom)));
         items.add(2);
         assertText("Left[item=[1]]", before);
         assertText("custom [1]", customBefore);
-        assertTrue(ObjectText.differ(before, ObjectText.capture(plain)));
-        assertTrue(ObjectText.differ(customBefore, ObjectText.capture(custom)));
+        assertTrue(differ(before, ObjectText.capture(plain)));
+        assertTrue(differ(customBefore, ObjectText.capture(custom)));
     }
 
     @Test
@@ -183,11 +189,11 @@ class ObjectTextTest {
         Map<String, Object> counts = new HashMap<>(Map.of("b", new ArrayList<>(List.of(1)), "a", 2));
         Object before = ObjectText.capture(counts);
         Object within = ObjectText.capture(Map.of("c", counts));
-        assertFalse(ObjectText.differ(before, ObjectText.capture(counts)));
+        assertFalse(differ(before, ObjectText.capture(counts)));
         counts.put("a", 3);
         assertText("{a=2, b=[1]}", before);
         assertText("{c={a=2, b=[1]}}", within);
-        assertTrue(ObjectText.differ(before, ObjectText.capture(counts)));
+        assertTrue(differ(before, ObjectText.capture(counts)));
     }
 
     @Test
@@ -202,13 +208,33 @@ class ObjectTextTest {
     }
 
     @Test
+    void aChangeInAThreadSafeObjectCountsOnlyWithoutSharedMemory() {
+        AtomicLong count = new AtomicLong();
+        Map<Integer, Object> cache = new ConcurrentHashMap<>();
+        List<Object> plain = new ArrayList<>();
+        Object message = new Pair(new Custom(List.of(count, cache)), plain);
+        Object before = ObjectText.capture(message);
+
+        count.incrementAndGet();
+        for (int i = 0; i < 100; i++) {
+            cache.put(i, Collections.nCopies(20, new int[0]));
+        }
+        assertFalse(ObjectText.differ(before, ObjectText.capture(message), true));
+        cache.clear();
+        assertTrue(ObjectText.differ(before, ObjectText.capture(message), false));
+
+        plain.add(1);
+        assertTrue(ObjectText.differ(before, ObjectText.capture(message), true));
+    }
+
+    @Test
     void lazilyCachedHashIsNotAChange() {
         Bean bean = new Bean();
         Object before = ObjectText.capture(bean);
         bean.hashCode();
-        assertFalse(ObjectText.differ(before, ObjectText.capture(bean)));
+        assertFalse(differ(before, ObjectText.capture(bean)));
         bean.setAmount(1);
-        assertTrue(ObjectText.differ(before, ObjectText.capture(bean)));
+        assertTrue(differ(before, ObjectText.capture(bean)));
     }
 
     /** Mimics the names that Scala gives to private fields read by a closure. */
@@ -229,7 +255,7 @@ class ObjectTextTest {
     void largeSetsHaveTheSameTextInEveryOrder() {
         for (int size : List.of(60, 200)) {
             assertEquals(ObjectText.of(inHashOrder(size)), ObjectText.of(inHashOrder(size)));
-            assertFalse(ObjectText.differ(
+            assertFalse(differ(
                     ObjectText.capture(inHashOrder(size)), ObjectText.capture(inHashOrder(size))));
         }
     }
