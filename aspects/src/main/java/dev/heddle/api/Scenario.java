@@ -5,12 +5,8 @@ import akka.actor.typed.javadsl.Adapter;
 import dev.heddle.akka.cluster.ClusterInvariants;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.world.HookError;
-import dev.heddle.invariants.FairEndMonitor;
-import dev.heddle.invariants.GeneralInvariants;
-import dev.heddle.invariants.linearizability.Linearizability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,12 +14,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -41,13 +34,12 @@ import java.util.stream.IntStream;
  * }
  * }</pre>
  *
- * <p>The methods that add something return this scenario.
+ * <p>The methods that add something return this scenario. Those that add properties are declared in {@link
+ * ScenarioProperties}.
  */
-public final class Scenario {
-    final Definition definition;
-
+public final class Scenario extends ScenarioProperties {
     private Scenario(List<? extends NodeSpec<?, ?>> nodes) {
-        definition = new Definition(nodes);
+        super(new Definition(nodes));
     }
 
     /**
@@ -203,160 +195,6 @@ public final class Scenario {
             throw new IllegalArgumentException("maxCommands must not be negative, was " + value);
         }
         definition.maxCommands = value;
-        return this;
-    }
-
-    /** Adds a property that must hold after every step. It is not checked while a node that it reads is down. */
-    public Scenario always(String id, Predicate<States> property) {
-        return property(new StateProperty(id, definition, () -> property));
-    }
-
-    /** Adds a property that must not hold after any step. It is not checked while a node that it reads is down. */
-    public Scenario never(String id, Predicate<States> property) {
-        return always(id, property.negate());
-    }
-
-    /**
-     * Adds a property that must become true after faults stop. Every execution then has a fair end (see
-     * {@link #settles}).
-     *
-     * @param within the virtual time that this may take
-     */
-    public Scenario eventually(String id, Duration within, Predicate<States> property) {
-        return eventually(id, within, () -> new FinalStateMonitor(id, definition, property, false));
-    }
-
-    /**
-     * Adds a property that must hold in the end and depends on earlier steps.
-     *
-     * @param memory creates the memory of an execution, such as {@code HashSet<String>::new}
-     * @param property may read and change the memory. It is also evaluated after each step, where it need not hold.
-     */
-    public <M> Scenario eventually(String id, Duration within, Supplier<M> memory, BiPredicate<M, States> property) {
-        return eventually(id, within, () -> {
-            M ofExecution = memory.get();
-            return new FinalStateMonitor(
-                    id, definition, states -> property.test(states.memory(ofExecution), states), true);
-        });
-    }
-
-    private Scenario eventually(String id, Duration within, Supplier<FairEndMonitor> monitor) {
-        return alwaysSettles(within).property(GeneralInvariants.eventually(id, monitor));
-    }
-
-    /** Gives every execution a fair end, which is at least this long. */
-    private Scenario alwaysSettles(Duration within) {
-        return settles(within.compareTo(definition.settles) > 0 ? within : definition.settles, 1);
-    }
-
-    /** Like {@link #always(String, Predicate)}, with a mutable memory that is created for each execution. */
-    public <M> Scenario always(String id, Supplier<M> memory, BiPredicate<M, States> property) {
-        return property(new StateProperty(id, definition, () -> {
-            M ofExecution = memory.get();
-            return states -> property.test(states.memory(ofExecution), states);
-        }));
-    }
-
-    private Scenario property(Invariant added) {
-        if (added.id() == null) {
-            throw new IllegalArgumentException(
-                    "a property has no name; the first argument of always, never and eventually must not be null");
-        } else if (definition.invariants.stream().anyMatch(other -> added.id().equals(other.id()))) {
-            throw new IllegalArgumentException(
-                    "two properties are named '" + added.id() + "'; give each its own name");
-        }
-        return check(added);
-    }
-
-    /**
-     * Adds the invariant {@code no-progress}: every command of a client is answered. It is checked in executions
-     * without faults, which then all have a fair end (see {@link #settles}).
-     *
-     * @param within the virtual time that the last answer may take
-     */
-    public Scenario answersEachCommand(Duration within) {
-        return alwaysSettles(within).check(GeneralInvariants.noProgress(answer -> true));
-    }
-
-    /**
-     * Adds the invariant {@code reunited}: every node of a cluster is up again, and reaches all others.
-     *
-     * @param within the virtual time that this may take once all faults have ended
-     */
-    public Scenario reunites(Duration within) {
-        return alwaysSettles(within).check(ClusterInvariants.reunited());
-    }
-
-    /**
-     * Adds the invariant {@code no-progress}: after all faults have ended, a command is answered.
-     *
-     * @param within the virtual time that the system needs to recover and to answer
-     * @param command makes a command that a healthy system answers
-     */
-    public Scenario answersAgain(Duration within, Function<Draws, ?> command) {
-        definition.commands.probe(command);
-        return answersEachCommand(within);
-    }
-
-    /**
-     * Adds the invariant {@code linearizability}: clients are answered as if there were one copy of the data, which
-     * handles one command after the other.
-     *
-     * @param initial the state of the data before the first command, of an immutable type with {@code equals}
-     */
-    public <S> Scenario linearizable(S initial, SequentialModel<S> model) {
-        return linearizable(initial, model, invariant -> invariant);
-    }
-
-    /**
-     * Adds the invariant {@code linearizability} with further settings.
-     *
-     * @param settings changes the invariant, as in {@code Linearizability::withRepetitions}
-     */
-    public <S> Scenario linearizable(
-            S initial, SequentialModel<S> model, UnaryOperator<Linearizability<S>> settings) {
-        return check(settings.apply(Linearizability.of(new ModelSpec<>(definition, initial, model))));
-    }
-
-    /** Adds the invariant {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */
-    public Scenario noDeadLetters() {
-        return check(GeneralInvariants.noDeadLetters());
-    }
-
-    /** Adds the invariant {@code no-unhandled-messages}: every actor handles the messages that it receives. */
-    public Scenario noUnhandledMessages() {
-        return check(GeneralInvariants.noUnhandledMessages());
-    }
-
-    /** Adds {@code answers-are-durable}: events are not lost if a client was answered in the same handler. */
-    public Scenario answersAreDurable() {
-        return check(GeneralInvariants.answersAreDurable());
-    }
-
-    /**
-     * Adds the invariant {@code acknowledged-commands-survive}: after all faults have ended, clients can read back the
-     * effect of every command that was acknowledged.
-     *
-     * @param within the virtual time that the system needs to recover; the queries then get the same time again
-     */
-    public Scenario acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
-        return alwaysSettles(within.multipliedBy(2)).property(new AcknowledgedCommands(definition, acknowledgements));
-    }
-
-    /** Adds {@code state-survives-restart}: a node's persistent actor recovers the state that it had before a crash. */
-    public Scenario stateSurvivesRestart() {
-        return check(GeneralInvariants.stateSurvivesRestart());
-    }
-
-    /** Adds properties that are written as {@link Invariant}s. */
-    public Scenario check(Invariant... properties) {
-        definition.invariants.addAll(List.of(properties));
-        return this;
-    }
-
-    /** Adds invariants that are checked only if the user selects them. */
-    public Scenario checkOnRequest(Invariant... properties) {
-        definition.optionalInvariants.addAll(List.of(properties));
         return this;
     }
 
