@@ -17,6 +17,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A target of the engine that consists of Akka actors. */
 public final class AkkaTarget implements Target {
@@ -93,12 +94,18 @@ public final class AkkaTarget implements Target {
 
     @Override
     public List<Invariant> invariants() {
-        return GeneralInvariants.addedTo(definition.invariants());
+        return invariants(false).toList();
     }
 
+    /** Includes the invariants that the scenario skips, so that users can still select them. */
     @Override
     public List<Invariant> optionalInvariants() {
-        return definition.optionalInvariants();
+        return Stream.concat(definition.optionalInvariants().stream(), invariants(true)).toList();
+    }
+
+    private Stream<Invariant> invariants(boolean skipped) {
+        return GeneralInvariants.addedTo(definition.invariants()).stream()
+                .filter(invariant -> definition.skipped().contains(invariant.id()) == skipped);
     }
 
     @Override

@@ -8,9 +8,11 @@ import dev.heddle.api.Setup;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.WorldOptions;
+import dev.heddle.invariants.GeneralInvariants;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -102,11 +104,23 @@ public final class ScenarioTargets implements TargetFactory {
             WorldOptions.checkNames(target.nodes());
             // Refuses an invalid weight, share or clock skew.
             target.preferences();
-            Stream.concat(Definition.of(scenario).invariants().stream(), target.optionalInvariants().stream())
-                    .forEach(invariant -> Hooks.required("the id of " + invariant.getClass().getName(), invariant::id));
+            checkInvariants(Definition.of(scenario));
             return target;
         } catch (ConfigException e) {
             throw new IllegalArgumentException("Akka's configuration cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static void checkInvariants(Definition scenario) {
+        List<String> ids = Stream.of(scenario.invariants(), scenario.optionalInvariants(), GeneralInvariants.all())
+                .flatMap(List::stream)
+                .map(invariant -> Hooks.required("the id of " + invariant.getClass().getName(), invariant::id))
+                .toList();
+        for (String skipped : scenario.skipped()) {
+            if (!ids.contains(skipped)) {
+                throw new IllegalArgumentException(
+                        "skipInvariants: unknown invariant '" + skipped + "'" + Likeness.hint(skipped, ids));
+            }
         }
     }
 

@@ -31,6 +31,7 @@ public final class Definition {
     final ClientCommands commands = new ClientCommands();
     final List<Invariant> invariants = new ArrayList<>();
     final List<Invariant> optionalInvariants = new ArrayList<>();
+    final List<String> skipped = new ArrayList<>();
     final Map<String, Double> weights = new TreeMap<>();
     /** The start-up code of a cluster node by its number from 1, or null if the scenario is not a cluster. */
     IntFunction<Object> application;
@@ -126,6 +127,11 @@ public final class Definition {
 
     public List<Invariant> optionalInvariants() {
         return List.copyOf(optionalInvariants);
+    }
+
+    /** Returns the ids of the invariants that the scenario switches off. */
+    public List<String> skipped() {
+        return List.copyOf(skipped);
     }
 
     public Duration settles() {

@@ -180,4 +180,10 @@ public abstract sealed class ScenarioProperties permits Scenario {
         definition.optionalInvariants.addAll(List.of(properties));
         return scenario();
     }
+
+    /** Switches invariants off by their ids, such as the built-in {@code no-changed-message}. */
+    public Scenario skipInvariants(String... ids) {
+        definition.skipped.addAll(List.of(ids));
+        return scenario();
+    }
 }

@@ -13,7 +13,6 @@ import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
-import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
@@ -60,9 +59,7 @@ final class DebugCommand extends Subcommand {
         }
         Schedule schedule = configuration.schedule(subject, environment().catalog().names());
         Header given = schedule == null ? configuration.header(subject, seed) : schedule.header();
-        Header asked = invariants.names().isEmpty()
-                ? given
-                : given.withChecks(new Checks(invariants.names(), given.checks().every()));
+        Header asked = given.withChecks(invariants.in(given.checks()));
         try (ResolvedTarget opened = schedule == null
                 ? environment().open(asked, configuration)
                 : environment().open(asked, configuration.classPath())) {

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The exit code and output of a command run in this JVM. */
 record CliRun(int exit, String out, String err) {
@@ -23,6 +25,20 @@ record CliRun(int exit, String out, String err) {
     /** Runs the program with the toy target. */
     static CliRun toy(String... arguments) {
         return with(ToyMain.catalog(), ToyMain.freshJvm(), arguments);
+    }
+
+    /** Runs the program with the scenarios of these tests on the class path. */
+    static CliRun withTestClasses(String... arguments) {
+        return with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
+                Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
+                        .toArray(String[]::new));
+    }
+
+    /** Fuzzes a scenario of the package {@code dev.heddle.cases}, with more options that are separated by spaces. */
+    static CliRun fuzzCase(String scenario, Path out, String options) {
+        Stream<String> usual = Stream.of("fuzz", "dev.heddle.cases." + scenario, "--seed", "1", "--jobs", "1",
+                "--out", out.toString());
+        return withTestClasses(Stream.concat(usual, Stream.of(options.split(" "))).toArray(String[]::new));
     }
 
     static CliRun with(Catalog catalog, FreshJvm jvm, String... arguments) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class GeneralInvariants {
     private GeneralInvariants() {}
 
-    /** Returns the invariants that hold in every system; they are always checked. */
+    /** Returns the invariants that hold in every system; they are checked unless the user skips them. */
     public static List<Invariant> all() {
         return List.of(new NoChangedMessage(), new NoUncaughtException());
     }

@@ -24,6 +24,11 @@ final class NoChangedMessage implements Invariant {
     }
 
     @Override
+    public boolean builtIn() {
+        return true;
+    }
+
+    @Override
     public EventMonitor newMonitor() {
         return (cluster, acted) -> {
             ChangedMessage message = cluster.changedMessage();

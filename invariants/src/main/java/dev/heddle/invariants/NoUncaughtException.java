@@ -31,6 +31,11 @@ final class NoUncaughtException implements Invariant {
     }
 
     @Override
+    public boolean builtIn() {
+        return true;
+    }
+
+    @Override
     public EventMonitor newMonitor() {
         return (cluster, acted) -> check(cluster);
     }

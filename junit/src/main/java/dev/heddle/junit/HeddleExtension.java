@@ -39,7 +39,8 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
     private static Check check(HeddleTest test) {
         return new Check().seed(test.seed()).executions(test.executions()).time(test.time()).nodes(test.nodes())
                 .network(test.network()).timing(test.timing()).latency(test.latency()).faults(test.faults())
-                .bugs(test.bugs()).options(test.options()).invariants(test.invariants()).strategy(test.strategy())
+                .bugs(test.bugs()).options(test.options()).invariants(test.invariants())
+                .skipInvariants(test.skipInvariants()).strategy(test.strategy())
                 .maxDeliveries(test.maxDeliveries()).jobs(test.jobs()).corpus(test.corpus());
     }
 

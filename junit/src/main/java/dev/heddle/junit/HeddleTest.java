@@ -66,6 +66,9 @@ public @interface HeddleTest {
     /** Ids of invariants to check; empty for all. */
     String[] invariants() default {};
 
+    /** Ids of invariants that are not checked, such as {@code no-changed-message}. */
+    String[] skipInvariants() default {};
+
     /** The strategy; empty for the default. */
     String strategy() default "";
 

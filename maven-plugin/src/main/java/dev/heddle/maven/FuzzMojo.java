@@ -90,6 +90,10 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.invariants")
     private List<String> invariants;
 
+    /** Ids of invariants that are not checked. */
+    @Parameter(property = "heddle.skipInvariants")
+    private List<String> skipInvariants;
+
     /** The number of steps between invariant checks. */
     @Parameter(property = "heddle.checkEvery")
     private String checkEvery;
@@ -135,8 +139,8 @@ final class FuzzMojo extends HeddleMojo {
                 .putAll("--bug", bugs).put("--nodes", nodes).put("--network", network).put("--timing", timing)
                 .put("--latency", latency).put("--faults", faults).put("--weights", weights).put("--commands", commands)
                 .put("--max-deliveries", maxDeliveries).putAll("--target-option", targetOptions)
-                .putAll("--invariant", invariants).put("--check-every", checkEvery).put("--strategy", strategy)
-                .put("--jobs", jobs).put("--out", out());
+                .putAll("--invariant", invariants).putAll("--skip-invariant", skipInvariants)
+                .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs).put("--out", out());
         ResultJson json = heddle(options);
         String name = "fuzz seed " + seedOfAll
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))

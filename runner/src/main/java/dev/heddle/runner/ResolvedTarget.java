@@ -5,6 +5,7 @@ import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
@@ -13,10 +14,10 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * A target that was found and configured.
@@ -114,20 +115,21 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return create(source.factory(), header.withNetwork(network));
     }
 
-    /** Returns the ids of the selected invariants; by default, all non-optional ones plus the recorded violation's. */
+    /**
+     * Returns the ids of the invariants to check: the selected ones without the skipped ones. By default, the usual
+     * invariants and that of the recorded violation are selected.
+     */
     public List<String> invariants() {
         List<String> usual = ids(target.invariants());
         List<String> optional = ids(target.optionalInvariants());
-        List<String> known = new ArrayList<>(usual);
-        known.addAll(optional);
-        List<String> selected = header.checks().invariants();
-        selected.forEach(id -> Nearest.checked("invariant", id, known.stream().distinct().toList()));
-        if (!selected.isEmpty()) {
-            return selected;
-        }
-        List<String> checked = new ArrayList<>(usual);
-        optional.stream().filter(id -> (header.violation() + " ").startsWith(id + " ")).forEach(checked::add);
-        return checked;
+        List<String> known = Stream.concat(usual.stream(), optional.stream()).distinct().toList();
+        Checks checks = header.checks();
+        Stream.concat(checks.invariants().stream(), checks.skipped().stream())
+                .forEach(id -> Nearest.checked("invariant", id, known));
+        Stream<String> recorded = optional.stream().filter(id -> (header.violation() + " ").startsWith(id + " "));
+        Stream<String> selected =
+                checks.invariants().isEmpty() ? Stream.concat(usual.stream(), recorded) : checks.invariants().stream();
+        return selected.filter(id -> !checks.skipped().contains(id)).toList();
     }
 
     /** Returns true if the scenario defines no invariants of its own. */

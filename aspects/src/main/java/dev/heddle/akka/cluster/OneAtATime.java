@@ -15,6 +15,11 @@ import java.util.Map;
  */
 record OneAtATime(String id, String prefix) implements Invariant {
     @Override
+    public boolean builtIn() {
+        return true;
+    }
+
+    @Override
     public Monitor newMonitor() {
         Map<Integer, List<String>> checked = new HashMap<>();
         return (cluster, acted) -> {

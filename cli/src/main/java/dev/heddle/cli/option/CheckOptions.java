@@ -4,7 +4,6 @@ import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.ScheduleFile;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,8 +21,7 @@ public final class CheckOptions {
 
     /** Returns the given options as arguments of another command. */
     public List<String> arguments() {
-        List<String> arguments = new ArrayList<>();
-        invariants.names().forEach(name -> arguments.addAll(List.of("--invariant", name)));
+        List<String> arguments = invariants.arguments();
         if (every != null) {
             arguments.addAll(List.of("--check-every", every.toString()));
         }
@@ -38,9 +36,8 @@ public final class CheckOptions {
 
     /** Returns the header with the checks that were given on the command line, if any. */
     public Header in(Header header) {
-        Checks recorded = header.checks();
-        return header.withChecks(new Checks(
-                invariants.names().isEmpty() ? recorded.invariants() : invariants.names(),
-                every == null ? recorded.every() : UsageException.requirePositive("--check-every", every)));
+        Checks checks = invariants.in(header.checks());
+        return header.withChecks(new Checks(checks.invariants(), checks.skipped(),
+                every == null ? checks.every() : UsageException.requirePositive("--check-every", every)));
     }
 }

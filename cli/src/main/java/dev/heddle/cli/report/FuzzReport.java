@@ -148,6 +148,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         }
         lines.add(find.violation().headline());
         lines.add(place(find));
+        find.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
         switch (find.verification().status()) {
             case DIVERGED -> lines.add("  NOT VERIFIED: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");

@@ -30,7 +30,8 @@ public final class JsonParts {
                         .put("invariant", violation.invariant())
                         .put("nodes", violation.nodes())
                         .put("detail", violation.detail())
-                        .put("headline", violation.headline());
+                        .put("headline", violation.headline())
+                        .put("advice", violation.advice().isEmpty() ? null : violation.advice());
     }
 
     /** Returns the member {@code rejected}, or null if the argument is null. */

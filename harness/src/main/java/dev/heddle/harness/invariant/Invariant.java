@@ -8,6 +8,11 @@ public interface Invariant {
     /** Returns a new monitor without any history, for one execution. */
     Monitor newMonitor();
 
+    /** Returns true if Heddle checks this invariant without being asked, false for a property of the scenario. */
+    default boolean builtIn() {
+        return false;
+    }
+
     /** Returns the number of executions that monitors left undecided because they reached their search limit. */
     default long undecided() {
         return 0;

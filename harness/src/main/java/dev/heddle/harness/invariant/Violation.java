@@ -13,13 +13,19 @@ import java.util.Objects;
  * @param kind a text that distinguishes violations of one invariant, without names of nodes (for an exception its class
  *     and top frame in the target), or empty
  * @param detail a one-line description
+ * @param advice one line that tells how to switch the check off if the user did not ask for it, or empty
  */
-public record Violation(String invariant, List<String> nodes, String kind, String detail) {
+public record Violation(String invariant, List<String> nodes, String kind, String detail, String advice) {
     public Violation {
         Objects.requireNonNull(invariant, "invariant");
         nodes = List.copyOf(new LinkedHashSet<>(nodes));
         kind = StableText.of(kind);
         detail = StableText.of(detail);
+    }
+
+    /** Creates a violation without advice. */
+    public Violation(String invariant, List<String> nodes, String kind, String detail) {
+        this(invariant, nodes, kind, detail, "");
     }
 
     /** The suffix of {@link #kind} for an exception without a stack trace. It matches any location. */
@@ -28,6 +34,12 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
     /** Creates a violation without a kind. */
     public static Violation of(String invariant, List<String> nodes, String detail) {
         return new Violation(invariant, nodes, "", detail);
+    }
+
+    /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */
+    public Violation ofBuiltIn() {
+        return new Violation(invariant, nodes, kind, detail, "if this behavior is intended, add skipInvariants(\""
+                + invariant + "\") to the scenario, or use --skip-invariant " + invariant);
     }
 
     /** Returns true if the other violation has the same invariant and kind. */

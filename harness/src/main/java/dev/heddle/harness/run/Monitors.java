@@ -62,7 +62,7 @@ final class Monitors {
         for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
             if (violation != null) {
-                return violation;
+                return invariants.get(i).builtIn() ? violation.ofBuiltIn() : violation;
             }
         }
         return null;

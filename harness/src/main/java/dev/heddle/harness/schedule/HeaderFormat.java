@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** Reads and writes the header lines of a schedule. Each instance reads one file. */
 final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
-    private static final List<String> OPTIONAL = 
-            List.of("bugs", "target-options", "timing", "invariants", "check-every", "violation");
+    private static final List<String> OPTIONAL =
+            List.of("bugs", "target-options", "timing", "invariants", "skip-invariants", "check-every", "violation");
     private static final int MAX_NODES = 1000;
 
     private record Line(String raw, String value, int number) {}
@@ -39,6 +39,9 @@ final class HeaderFormat {
         entry(out, "timing", header.timing().id());
         if (!header.checks().invariants().isEmpty()) {
             words(out, "invariants", header.checks().invariants().stream().map(HeaderFormat::word));
+        }
+        if (!header.checks().skipped().isEmpty()) {
+            words(out, "skip-invariants", header.checks().skipped().stream().map(HeaderFormat::word));
         }
         if (header.checks().every() != 1) {
             entry(out, "check-every", Integer.toString(header.checks().every()));
@@ -99,6 +102,7 @@ final class HeaderFormat {
                 timing(),
                 new Checks(
                         words("invariants").stream().map(Escapes::unescape).toList(),
+                        words("skip-invariants").stream().map(Escapes::unescape).toList(),
                         lines.containsKey("check-every") ? (int) number("check-every", 1, Integer.MAX_VALUE) : 1),
                 lines.containsKey("violation") ? value("violation") : "");
     }

@@ -31,6 +31,7 @@ class ScheduleFormatTest {
             target-options: checkquorum prevote=on
             timing: ordered
             invariants: election-safety log-matching
+            skip-invariants: durability
             check-every: 3
             violation: election-safety
 
@@ -47,7 +48,8 @@ class ScheduleFormatTest {
         return new Schedule(
                 new Header(
                         "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ORDERED,
-                        new Checks(List.of("election-safety", "log-matching"), 3), "election-safety"),
+                        new Checks(List.of("election-safety", "log-matching"), List.of("durability"), 3),
+                        "election-safety"),
                 List.of(
                         new Boot("n1"),
                         new Command("c1", "n1", "append w7"),

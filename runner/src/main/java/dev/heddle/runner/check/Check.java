@@ -50,6 +50,7 @@ public final class Check {
     private List<String> bugs = List.of();
     private final TreeMap<String, String> options = new TreeMap<>();
     private List<String> invariants = List.of();
+    private List<String> skipped = List.of();
     private String strategy = "";
     private long maxDeliveries;
     private int jobs = 1;
@@ -133,6 +134,12 @@ public final class Check {
     /** Sets the ids of the invariants to check; by default all. */
     public Check invariants(String... values) {
         invariants = List.of(values);
+        return this;
+    }
+
+    /** Sets the ids of invariants that are not checked, such as {@code no-changed-message}. */
+    public Check skipInvariants(String... values) {
+        skipped = List.of(values);
         return this;
     }
 
@@ -255,7 +262,7 @@ public final class Check {
                 .withNetwork(network)
                 .withBugs(bugs)
                 .withTargetOptions(options)
-                .withChecks(new Checks(invariants, 1));
+                .withChecks(new Checks(invariants, skipped, 1));
         ResolvedTarget resolved = open(source, header).withOptionsOfBugs();
         return resolved.withTiming(Choices.timing(timing, latency, resolved.target()));
     }

@@ -66,6 +66,7 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
             return verdict.rejected(find.uncontrolled(), origin, find.schedule());
         }
         List<String> what = new ArrayList<>(List.of(find.shortestViolation().headline(), "  " + origin));
+        find.violation().advice().lines().forEach(advice -> what.add("  " + advice));
         if (find.schedule() == null) {
             return verdict.failure(what, explanation(find, target),
                     List.of("the schedule could not be saved; it was printed to standard error instead"));

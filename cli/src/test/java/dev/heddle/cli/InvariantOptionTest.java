@@ -1,0 +1,53 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Invariants can be switched off by name, and a violation of a built-in one tells how. */
+class InvariantOptionTest {
+    @TempDir
+    private Path out;
+
+    private CliRun fuzz(String scenario, String options) {
+        return CliRun.fuzzCase("Skipping#" + scenario, out, "--executions 5 --no-minimize" + options);
+    }
+
+    @Test
+    void aViolationOfABuiltInInvariantTellsHowToSkipIt() {
+        CliRun run = fuzz("throwing", "");
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("or use --skip-invariant no-uncaught-exception"), run.out());
+    }
+
+    @Test
+    void skippingLeavesTheOtherInvariantsOnAndIsRecorded() {
+        Map<?, ?> json = fuzz("throwing", " --skip-invariant no-uncaught-exception --json").json();
+        assertEquals("no-progress", ((Map<?, ?>) json.get("violation")).get("invariant"));
+
+        CliRun replay = CliRun.withTestClasses("replay", (String) ((Map<?, ?>) json.get("found")).get("schedule"));
+        assertEquals(ExitCode.VIOLATION, replay.exit(), replay.toString());
+    }
+
+    @Test
+    void aScenarioSkipsAnInvariantUnlessTheUserSelectsIt() {
+        assertTrue(fuzz("skipping", "").out().contains("no-progress violated"));
+        assertTrue(fuzz("skipping", " --invariant no-uncaught-exception").out()
+                .contains("no-uncaught-exception violated"));
+    }
+
+    @Test
+    void misspeltNamesAreRefused() {
+        for (CliRun run : List.of(fuzz("misspelt", ""), fuzz("throwing", " --skip-invariant no-uncaught-exceptoin"))) {
+            assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+            assertTrue(run.err().contains("did you mean no-uncaught-exception?"), run.err());
+        }
+    }
+}
