@@ -29,6 +29,12 @@ class VerdictsTest {
     }
 
     @Test
+    void anActorThatStopsItselfIsNoFault() {
+        assertInstanceOf(Outcome.Violated.class, Bundled.of(StopsForGood.class.getName())
+                .replay("at 0s command c1 -> n1 go", "at 1s command c1 -> n1 go", "at 2s settle 5s"));
+    }
+
+    @Test
     void anAcknowledgedCommandThatACrashLosesIsReported() {
         Bundled.of(Notebook.class.getName(), Notebook.LATE_SYNC).breaks("acknowledged-commands-survive", SEEDS, 200);
     }

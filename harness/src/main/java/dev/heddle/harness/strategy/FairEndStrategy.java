@@ -93,7 +93,8 @@ public final class FairEndStrategy implements Strategy {
     private Action start(World world) {
         while (started < world.size()) {
             Node node = world.nodes().get(started);
-            if (world.terminated(node)) {
+            // Without a fault, an actor that has stopped did so by its own decision, and nothing would restart it.
+            if (world.terminated(node) && !world.faultFree()) {
                 return new Crash(node.name());
             }
             started++;
