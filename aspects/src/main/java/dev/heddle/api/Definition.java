@@ -9,14 +9,17 @@ import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
@@ -134,8 +137,17 @@ public final class Definition {
         return List.copyOf(skipped);
     }
 
+    /** Returns the length of a fair end, which lasts until the latest deadline of any property. */
     public Duration settles() {
-        return settles;
+        return Stream.concat(Stream.of(settles), invariants.stream().map(Invariant::within))
+                .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** Refuses a length that a fair end cannot have. */
+    static void checkFairEnd(String name, Duration length) {
+        if (length.isNegative() || length.toMillis() > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(name + " must lie between 0 and 2^31 ms, was " + length);
+        }
     }
 
     public Set<FaultKind> tolerates() {

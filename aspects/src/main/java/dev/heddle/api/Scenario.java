@@ -249,12 +249,10 @@ public final class Scenario extends ScenarioProperties {
     /**
      * Sets the virtual time that the system needs to recover once faults have stopped. One execution in ten then has a
      * fair end of this length: no fault happens, and everything is delivered in order. Invariants like {@code
-     * no-progress} are checked there.
+     * no-progress} are checked there. The fair end is longer if a property has a later deadline.
      */
     public Scenario settles(Duration within) {
-        if (within.isNegative() || within.toMillis() > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("settles must lie between 0 and 2^31 ms, was " + within);
-        }
+        Definition.checkFairEnd("settles", within);
         definition.settles = within;
         return this;
     }

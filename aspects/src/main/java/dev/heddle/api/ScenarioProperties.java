@@ -39,7 +39,7 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * Adds a property that must become true after faults stop. Every execution then has a fair end (see
      * {@link Scenario#settles}).
      *
-     * @param within the virtual time that this may take
+     * @param within the virtual time that this may take, even if other properties have more time
      */
     public Scenario eventually(String id, Duration within, Predicate<States> property) {
         return eventually(id, within, () -> new FinalStateMonitor(id, definition, property, false));
@@ -60,13 +60,14 @@ public abstract sealed class ScenarioProperties permits Scenario {
     }
 
     private Scenario eventually(String id, Duration within, Supplier<FairEndMonitor> monitor) {
-        alwaysSettles(within);
-        return property(GeneralInvariants.eventually(id, monitor));
+        return property(liveness(within, GeneralInvariants.eventually(id, monitor)));
     }
 
-    /** Gives every execution a fair end, which is at least this long. */
-    private Scenario alwaysSettles(Duration within) {
-        return scenario().settles(within.compareTo(definition.settles) > 0 ? within : definition.settles, 1);
+    /** Returns the property with its deadline, and gives every execution a fair end in which it can be checked. */
+    private Invariant liveness(Duration within, Invariant property) {
+        Definition.checkFairEnd("within", within);
+        definition.settleShare = 1;
+        return GeneralInvariants.within(within, property);
     }
 
     /** Like {@link #always(String, Predicate)}, with a mutable memory that is created for each execution. */
@@ -95,7 +96,7 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * @param within the virtual time that the last answer may take
      */
     public Scenario answersEachCommand(Duration within) {
-        return alwaysSettles(within).check(GeneralInvariants.noProgress(answer -> true));
+        return check(liveness(within, GeneralInvariants.noProgress(answer -> true)));
     }
 
     /**
@@ -104,7 +105,7 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * @param within the virtual time that this may take once all faults have ended
      */
     public Scenario reunites(Duration within) {
-        return alwaysSettles(within).check(ClusterInvariants.reunited());
+        return check(liveness(within, ClusterInvariants.reunited()));
     }
 
     /**
@@ -160,8 +161,7 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * @param within the virtual time that the system needs to recover; the queries then get the same time again
      */
     public Scenario acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
-        alwaysSettles(within.multipliedBy(2));
-        return property(new AcknowledgedCommands(definition, acknowledgements));
+        return property(liveness(within.multipliedBy(2), new AcknowledgedCommands(definition, acknowledgements)));
     }
 
     /** Adds {@code state-survives-restart}: a node's persistent actor recovers the state that it had before a crash. */

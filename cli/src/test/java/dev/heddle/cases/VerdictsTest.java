@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.examples.Bundled;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
@@ -44,6 +45,18 @@ class VerdictsTest {
         Bundled cache = Bundled.of(ExpiringCache.class.getName());
         assertInstanceOf(Outcome.Violated.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 60s"));
         assertInstanceOf(Outcome.Passed.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 6s"));
+    }
+
+    @Test
+    void eachPropertyHasItsOwnDeadline() {
+        for (String hasty : SlowStore.HASTY) {
+            Outcome outcome = Bundled.of(SlowStore.class.getName(), hasty)
+                    .replay("at 0s command c1 -> n1 write", "at 0s command c1 -> n1 sync", "at 1s settle 120s");
+            Violation violation = assertInstanceOf(Outcome.Violated.class, outcome, hasty).violation();
+            assertEquals(hasty, violation.invariant());
+            assertTrue(violation.detail().endsWith("after faults stop)"), violation.detail());
+        }
+        Bundled.of(SlowStore.class.getName()).isSilent(20);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Violation;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -70,6 +71,11 @@ public final class GeneralInvariants {
     /** Returns an invariant that is checked when the fair end is over, and depends on the execution's history. */
     public static Invariant eventually(String id, Supplier<FairEndMonitor> property) {
         return new Eventually(id, property);
+    }
+
+    /** Returns a liveness property that must become true within a time after faults have stopped. */
+    public static Invariant within(Duration deadline, Invariant property) {
+        return new WithDeadline(property, deadline);
     }
 
     /** Returns a target's invariants, followed by any missing invariants of {@link #all}. */

@@ -1,5 +1,7 @@
 package dev.heddle.harness.invariant;
 
+import java.time.Duration;
+
 /** A property that must hold in every execution. */
 public interface Invariant {
     /** Returns the id used in reports and on the command line, such as {@code election-safety}. */
@@ -11,6 +13,11 @@ public interface Invariant {
     /** Returns true if Heddle checks this invariant without being asked, false for a property of the scenario. */
     default boolean builtIn() {
         return false;
+    }
+
+    /** Returns the time that a liveness property may take after faults stop, or null if it has the whole fair end. */
+    default Duration within() {
+        return null;
     }
 
     /** Returns the number of executions that monitors left undecided because they reached their search limit. */

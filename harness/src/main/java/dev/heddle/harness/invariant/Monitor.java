@@ -27,7 +27,8 @@ public interface Monitor {
     }
 
     /**
-     * Checks the cluster when an execution has ended without a violation.
+     * Checks the cluster when an execution has ended without a violation. Also called if the monitor still awaits
+     * something at the {@linkplain Invariant#within deadline} of its invariant.
      *
      * @param fair true if the execution had a complete fair end, so that whatever has not happened yet never will
      * @return the violation, or null if the invariant holds

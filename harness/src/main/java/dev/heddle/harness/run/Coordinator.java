@@ -63,8 +63,8 @@ public final class Coordinator implements AutoCloseable {
             }
             prepare(seed);
             world.log().record(listener.recordsLog());
-            Execution execution = new Execution(
-                    new FairEndStrategy(strategy, target.workload(), monitors::await, monitors::queries), listener);
+            Execution execution =
+                    new Execution(new FairEndStrategy(strategy, target.workload(), monitors.goals()), listener);
             world.threads().run(execution::next);
             monitors.end();
             return execution.outcome;
@@ -105,10 +105,10 @@ public final class Coordinator implements AutoCloseable {
         /** Chooses the next action; returns the outcome if there is none. */
         private Outcome chosen() {
             if (!shouldContinue(steps)) {
-                return ended(steps, false);
+                return ended(steps, strategy);
             }
             action = strategy.choose(world);
-            return action == null ? ended(steps, strategy.fair()) : null;
+            return action == null ? ended(steps, strategy) : null;
         }
 
         /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
@@ -128,14 +128,15 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
-    private Outcome ended(long steps, boolean fair) {
+    private Outcome ended(long steps, FairEndStrategy strategy) {
+        boolean fair = strategy.fair();
         Violation violation = steps % options.checkEvery() == 0 ? null : checkAll();
         if (world.fairEnd().begun() && !fair) {
             monitors.cutOff();
         }
         boolean broken = violation != null;
         if (!broken) {
-            violation = monitors.atEnd(fair);
+            violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(fair);
         }
         if (world.uncontrolled() != null) {
             return new Outcome.Rejected(world.uncontrolled());

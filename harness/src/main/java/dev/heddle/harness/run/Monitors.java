@@ -4,20 +4,21 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
-import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.strategy.Goal;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.World;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The monitors of the current execution. Also tracks the invariants that had nothing to check in any execution. */
 final class Monitors {
     private final List<Invariant> invariants;
     private final World world;
+    private final List<Goal> goals;
     private final boolean[] judged;
     private final long[] cutOffs;
     private Monitor[] monitors = {};
@@ -36,6 +37,7 @@ final class Monitors {
         cutOffs = new long[invariants.size()];
         shown = new Cluster[invariants.size()];
         needsEveryStep = new boolean[invariants.size()];
+        goals = IntStream.range(0, invariants.size()).mapToObj(this::goal).toList();
     }
 
     /** Replaces all monitors by new ones for the next execution. */
@@ -86,13 +88,14 @@ final class Monitors {
         }
     }
 
-    /** Returns true if any monitor still waits for a liveness property. */
-    boolean await() {
-        boolean awaiting = false;
-        for (int i = 0; i < monitors.length && !awaiting; i++) {
-            awaiting = awaits(i);
-        }
-        return awaiting;
+    /** Returns the goals of a fair end, which call the monitors of the current execution. */
+    List<Goal> goals() {
+        return goals;
+    }
+
+    private Goal goal(int monitor) {
+        return new Goal(invariants.get(monitor).within(), () -> awaits(monitor), () -> atEnd(monitor, true),
+                () -> ask(monitor, List.of(), () -> monitors[monitor].queries(shown[monitor])));
     }
 
     private boolean awaits(int monitor) {
@@ -116,26 +119,17 @@ final class Monitors {
         return counts;
     }
 
-    /** Returns the queries whose answers the monitors still await. */
-    List<Query> queries() {
-        List<Query> queries = new ArrayList<>();
-        for (int i = 0; i < monitors.length; i++) {
-            Monitor monitor = monitors[i];
-            Cluster cluster = shown[i];
-            queries.addAll(ask(i, List.of(), () -> monitor.queries(cluster)));
-        }
-        return queries;
-    }
-
     /** Returns the first violation that monitors see at the end of an execution, or null. */
     Violation atEnd(boolean fair) {
         Violation violation = null;
         for (int i = 0; i < monitors.length && violation == null && world.uncontrolled() == null; i++) {
-            Monitor monitor = monitors[i];
-            Cluster cluster = shown[i];
-            violation = ask(i, null, () -> monitor.atEnd(cluster, fair));
+            violation = atEnd(i, fair);
         }
         return violation;
+    }
+
+    private Violation atEnd(int monitor, boolean fair) {
+        return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], fair));
     }
 
     /** Records which monitors had something to check. */

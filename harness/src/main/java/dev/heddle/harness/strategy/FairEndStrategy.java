@@ -4,15 +4,13 @@ import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Recover;
-import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Delegates to another strategy until that strategy chooses {@code settle}, and then runs the fair end.
@@ -20,7 +18,7 @@ import java.util.function.Supplier;
  * <p>In a fair end every node is up, and messages are delivered in the order in which they were sent. The timer that is
  * due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
  * {@linkplain Workload#probe probe} is sent to each node in turn. The fair end is over as soon as nothing is pending or
- * awaited, or when its time is used up.
+ * awaited, when its time is used up, or when an invariant misses its own {@linkplain Deadlines deadline}.
  */
 public final class FairEndStrategy implements Strategy {
     /** The maximum number of deliveries in a fair end. If it is reached, liveness is not checked. */
@@ -30,14 +28,13 @@ public final class FairEndStrategy implements Strategy {
     /** The number of initial timers that are each followed by a probe. Each probe can start a retry timer. */
     private static final int EAGER_PROBES = 100;
 
-    /** The approximate number of later rounds of probes, which are spread over the duration of the fair end. */
+    /** The approximate number of later rounds of probes, which are spread over the time until the next deadline. */
     private static final int PROBE_ROUNDS = 100;
 
     private final Strategy before;
     private final Workload workload;
-    private final BooleanSupplier awaiting;
-    private final Supplier<List<Query>> queries;
-    private QueryRounds rounds;
+    private final List<Goal> goals;
+    private Deadlines deadlines;
     private long lastDelivery = -1;
     private long beginNanos;
     private int started;
@@ -47,17 +44,12 @@ public final class FairEndStrategy implements Strategy {
     private long nextRoundNanos;
     private Addressees probed;
     private boolean fair;
+    private Violation missed;
 
-    /**
-     * @param awaiting returns true while an invariant awaits something; called when nothing is pending
-     * @param queries returns the queries whose answers an invariant awaits
-     */
-    public FairEndStrategy(
-            Strategy before, Workload workload, BooleanSupplier awaiting, Supplier<List<Query>> queries) {
+    public FairEndStrategy(Strategy before, Workload workload, List<Goal> goals) {
         this.before = before;
         this.workload = workload;
-        this.awaiting = awaiting;
-        this.queries = queries;
+        this.goals = goals;
     }
 
     @Override
@@ -70,13 +62,18 @@ public final class FairEndStrategy implements Strategy {
         return fair;
     }
 
+    /** Returns the violation of the invariant whose deadline ended the fair end early, or null. */
+    public Violation missed() {
+        return missed;
+    }
+
     private Action next(World world) {
         if (lastDelivery < 0) {
             lastDelivery = world.deliveries() + MAX_DELIVERIES;
             beginNanos = world.nowNanos();
             probed = new Addressees(world, workload);
             probesLeft = probed.size();
-            rounds = new QueryRounds(queries, beginNanos, world.fairEnd().overNanos());
+            deadlines = new Deadlines(goals, beginNanos, world.fairEnd().overNanos());
         }
         Action start = start(world);
         if (start != null) {
@@ -113,7 +110,7 @@ public final class FairEndStrategy implements Strategy {
 
     private Action whenIdle(World world) {
         String probe = workload.probe(probes);
-        if ((probe == null || probes > 0) && !awaiting.getAsBoolean()) {
+        if ((probe == null || probes > 0) && !deadlines.awaited()) {
             fair = true;
             return null;
         }
@@ -128,11 +125,12 @@ public final class FairEndStrategy implements Strategy {
             Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
             return new Command(Workload.PROBER, receiver.name(), probe);
         }
-        Command query = rounds.before(dueNanos);
+        Command query = deadlines.query(dueNanos);
         if (query != null) {
             return query;
         }
-        if (dueNanos > world.fairEnd().overNanos()) {
+        missed = deadlines.missedBefore(dueNanos);
+        if (missed != null || dueNanos > world.fairEnd().overNanos()) {
             fair = true;
             return null;
         }
@@ -145,8 +143,8 @@ public final class FairEndStrategy implements Strategy {
         if (probes < probed.size() + EAGER_PROBES) {
             probesLeft = 1;
         } else if (dueNanos > nextRoundNanos) {
-            long overNanos = world.fairEnd().overNanos();
-            nextRoundNanos = Math.min(overNanos, world.nowNanos() + (overNanos - beginNanos) / PROBE_ROUNDS);
+            long deadlineNanos = deadlines.nextNanos();
+            nextRoundNanos = Math.min(deadlineNanos, world.nowNanos() + (deadlineNanos - beginNanos) / PROBE_ROUNDS);
             probesLeft = probed.size();
         }
     }

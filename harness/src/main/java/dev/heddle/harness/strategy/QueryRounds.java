@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Sends the monitors' queries in the second half of a fair end. Earlier answers could come from a node whose state the
+ * Sends the queries of a goal in the second half of its time. Earlier answers could come from a node whose state the
  * recovering system is about to discard. A query may be lost or get a stale answer, so there are several rounds.
  */
 final class QueryRounds {

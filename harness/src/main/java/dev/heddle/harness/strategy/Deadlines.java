@@ -1,0 +1,74 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Form;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The deadlines of the goals in one fair end. A goal meets its deadline if it holds at some moment before then at
+ * which nothing is pending. All goals are checked again when the fair end is over.
+ */
+final class Deadlines {
+    private final List<Goal> goals;
+    private final long beginNanos;
+    private final long overNanos;
+    private final List<QueryRounds> rounds = new ArrayList<>();
+
+    /** The goals that have not held yet and are due before the fair end is over, the earliest first. */
+    private final List<Goal> open = new ArrayList<>();
+
+    Deadlines(List<Goal> goals, long beginNanos, long overNanos) {
+        this.goals = goals;
+        this.beginNanos = beginNanos;
+        this.overNanos = overNanos;
+        for (Goal goal : goals) {
+            rounds.add(new QueryRounds(goal.queries(), beginNanos, dueNanos(goal)));
+            if (dueNanos(goal) < overNanos) {
+                open.add(goal);
+            }
+        }
+        open.sort(Comparator.comparingLong(this::dueNanos));
+    }
+
+    private long dueNanos(Goal goal) {
+        return goal.within() == null ? overNanos : Math.min(overNanos, beginNanos + goal.within().toNanos());
+    }
+
+    /** Returns true if any goal is not satisfied yet. Call it only while nothing is pending. */
+    boolean awaited() {
+        open.removeIf(goal -> !goal.awaited().getAsBoolean());
+        return !open.isEmpty() || goals.stream().anyMatch(goal -> goal.awaited().getAsBoolean());
+    }
+
+    /** Returns the earliest deadline that may still be missed. */
+    long nextNanos() {
+        return open.isEmpty() ? overNanos : dueNanos(open.get(0));
+    }
+
+    /** Returns the next query that is due before a time, or null. */
+    Command query(long nanos) {
+        for (QueryRounds ofGoal : rounds) {
+            Command query = ofGoal.before(nanos);
+            if (query != null) {
+                return query;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the violation of the first goal whose deadline is before a time, or null if there is none. */
+    Violation missedBefore(long nanos) {
+        while (!open.isEmpty() && nextNanos() < nanos) {
+            Goal goal = open.remove(0);
+            Violation missed = goal.violation().get();
+            if (missed != null) {
+                return new Violation(missed.invariant(), missed.nodes(), missed.kind(), missed.detail()
+                        + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)");
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,19 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Violation;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * An invariant as the fair end sees it.
+ *
+ * @param within the time that the invariant may take after faults stop, or null if it has the whole fair end
+ * @param awaited returns true while the invariant is not satisfied yet
+ * @param violation returns the violation if the fair end were over now, or null
+ * @param queries returns the queries whose answers the invariant awaits
+ */
+public record Goal(
+        Duration within, BooleanSupplier awaited, Supplier<Violation> violation, Supplier<List<Query>> queries) {}

@@ -1,0 +1,28 @@
+package dev.heddle.invariants;
+
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import java.time.Duration;
+
+/** A liveness property with its own deadline, which may be earlier than the end of the fair end. */
+record WithDeadline(Invariant property, Duration within) implements Invariant {
+    @Override
+    public String id() {
+        return property.id();
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return property.newMonitor();
+    }
+
+    @Override
+    public long undecided() {
+        return property.undecided();
+    }
+
+    @Override
+    public String needs() {
+        return property.needs();
+    }
+}
