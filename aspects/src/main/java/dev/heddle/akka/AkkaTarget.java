@@ -8,6 +8,7 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
@@ -17,6 +18,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A target of the engine that consists of Akka actors. */
@@ -136,6 +138,12 @@ public final class AkkaTarget implements Target {
     @Override
     public int settleMillis() {
         return Math.toIntExact(definition.settles().toMillis());
+    }
+
+    @Override
+    public Predicate<Cluster> newReadiness() {
+        Predicate<Cluster> ready = definition.newReadiness();
+        return ready == null ? null : cluster -> Hooks.call("readyWhen", () -> ready.test(cluster));
     }
 
     @Override

@@ -3,10 +3,12 @@ package dev.heddle.api;
 import akka.actor.AddressFromURIString;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,14 +20,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
     private static final int DEFAULT_CLIENTS = 2;
-    /** A cluster's default delivery limit per execution: about 90 simulated seconds with three nodes. */
-    private static final long CLUSTER_DELIVERIES = 5_000;
+    /** The default length of a cluster's executions. Heartbeats and idle timers would use up a limit of deliveries. */
+    static final Limits CLUSTER_LIMITS = Limits.ofTime(Duration.ofSeconds(90));
+
     /** The approximate time in which a cluster with default settings removes a crashed node. */
     private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
 
@@ -43,6 +47,8 @@ public final class Definition {
     Timing timing = Timing.SIMULATED;
     int maxCommands = Preferences.DEFAULT.commands();
     Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
+    Limits limits = Limits.DEFAULT;
+    Predicate<States> ready;
     Duration settles = Duration.ZERO;
     double settleShare = Preferences.DEFAULT.settleShare();
     Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
@@ -150,13 +156,17 @@ public final class Definition {
         }
     }
 
+    /** Returns the condition of {@link Scenario#readyWhen} for one execution, or null if there is none. */
+    public Predicate<Cluster> newReadiness() {
+        return ready == null ? null : new ReadyCondition(this);
+    }
+
     public Set<FaultKind> tolerates() {
         return tolerates;
     }
 
     public Preferences preferences() {
-        return new Preferences(timing, maxCommands, weights, maxClockSkew, settleShare,
-                application == null ? Preferences.DEFAULT.maxDeliveries() : CLUSTER_DELIVERIES,
+        return new Preferences(timing, maxCommands, weights, maxClockSkew, settleShare, limits,
                 application == null ? Preferences.DEFAULT.reaction() : CLUSTER_REACTION);
     }
 

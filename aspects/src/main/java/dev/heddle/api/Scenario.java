@@ -6,6 +6,7 @@ import dev.heddle.akka.cluster.ClusterInvariants;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.world.HookError;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -111,6 +113,7 @@ public final class Scenario extends ScenarioProperties {
     private Scenario(int size, BiFunction<Definition, Integer, Object> application) {
         this(nodes(size, i -> node("n" + i, n -> null)));
         definition.application = node -> application.apply(definition, node);
+        definition.limits = Definition.CLUSTER_LIMITS;
         definition.invariants.addAll(ClusterInvariants.oneAtATime());
     }
 
@@ -195,6 +198,28 @@ public final class Scenario extends ScenarioProperties {
             throw new IllegalArgumentException("maxCommands must not be negative, was " + value);
         }
         definition.maxCommands = value;
+        return this;
+    }
+
+    /**
+     * Holds back commands and faults until a condition is true for the first time, such as the election of a leader.
+     * The limits of an execution count from that moment. An execution ends if the condition is still false after ten
+     * minutes of virtual time.
+     */
+    public Scenario readyWhen(Predicate<States> condition) {
+        definition.ready = Objects.requireNonNull(condition, "readyWhen");
+        return this;
+    }
+
+    /**
+     * Sets the virtual time of an execution, from the moment at which the system is ready until the fair end. By
+     * default, a cluster runs for 90 seconds, and any other scenario for 500 deliveries. Needs simulated time.
+     */
+    public Scenario runsFor(Duration time) {
+        if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(365)) > 0) {
+            throw new IllegalArgumentException("runsFor must lie between 1 ms and 365 days, was " + time);
+        }
+        definition.limits = Limits.ofTime(time);
         return this;
     }
 

@@ -11,9 +11,10 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.WithFairEnd;
+import dev.heddle.harness.strategy.WithEnd;
 import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Message;
@@ -189,7 +190,8 @@ class TypedTest {
             int probes = 0;
             for (long seed = 1; seed <= 20; seed++) {
                 Strategy random = Strategies.all().get(0).create(settings, new Rng(seed));
-                coordinator.run(seed, WithFairEnd.sometimes(random, new Rng(seed), 60, 1_000, 1), StepListener.NONE);
+                coordinator.run(seed, WithEnd.of(random, new Rng(seed), Limits.ofDeliveries(60), 1_000, 1),
+                        StepListener.NONE);
                 for (ClientEvent event : coordinator.world().clients()) {
                     if (event instanceof ClientEvent.Invoked invoked) {
                         assertEquals(0, invoked.node(), invoked::toString);

@@ -9,6 +9,7 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
+import dev.heddle.harness.fuzz.Extent;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Violation;
@@ -149,7 +150,8 @@ class JoinedCampaignTest {
         JoinedCampaign other = join();
         one.queue(options(false));
         other.queue(options(false));
-        Tally tally = new Tally(10, 20, 3, 2, new TreeMap<>(), new TreeMap<>(), new Coverage(), 2_000_000_000L);
+        Tally tally = new Tally(
+                10, 20, 3, 2, Extent.NONE, new TreeMap<>(), new TreeMap<>(), new Coverage(), 2_000_000_000L);
         assertEquals(1, one.processes(tally).size());
         assertEquals(
                 Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",

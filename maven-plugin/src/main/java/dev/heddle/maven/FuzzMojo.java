@@ -82,6 +82,10 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.maxDeliveries")
     private String maxDeliveries;
 
+    /** The virtual time of an execution before its fair end: <code>30s</code>, <code>5m</code>. */
+    @Parameter(property = "heddle.virtualTime")
+    private String virtualTime;
+
     /** The scenario's own options, each <code>K</code> or <code>K=V</code>. */
     @Parameter(property = "heddle.targetOptions")
     private List<String> targetOptions;
@@ -138,7 +142,8 @@ final class FuzzMojo extends HeddleMojo {
                 .put("--seed", seedOfAll).put("--executions", limit).put("--time", time)
                 .putAll("--bug", bugs).put("--nodes", nodes).put("--network", network).put("--timing", timing)
                 .put("--latency", latency).put("--faults", faults).put("--weights", weights).put("--commands", commands)
-                .put("--max-deliveries", maxDeliveries).putAll("--target-option", targetOptions)
+                .put("--max-deliveries", maxDeliveries).put("--virtual-time", virtualTime)
+                .putAll("--target-option", targetOptions)
                 .putAll("--invariant", invariants).putAll("--skip-invariant", skipInvariants)
                 .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs).put("--out", out());
         ResultJson json = heddle(options);

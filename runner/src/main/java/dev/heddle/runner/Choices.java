@@ -7,8 +7,10 @@ import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.Timing.Model;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.StrategyFactory;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,6 +66,24 @@ public final class Choices {
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns the limits of an execution. Limits that the user gives replace both limits of the target.
+     *
+     * @param deliveries the maximum number of deliveries, or 0
+     * @param nanos the maximum virtual time, or {@link Long#MAX_VALUE}
+     */
+    public static Limits limits(long deliveries, long nanos, Target target, Timing timing) {
+        if (nanos != Long.MAX_VALUE && !timing.simulated()) {
+            throw new UsageException("a limit of virtual time needs simulated time; limit the deliveries instead");
+        } else if (deliveries != 0) {
+            return new Limits(deliveries, nanos);
+        } else if (nanos != Long.MAX_VALUE) {
+            return Limits.ofTime(Duration.ofNanos(nanos));
+        }
+        Limits preferred = target.preferences().limits();
+        return preferred.timed() && !timing.simulated() ? Limits.DEFAULT : preferred;
     }
 
     /**

@@ -144,7 +144,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 new MinimizerOptions(options.jobs(), MinimizerOptions.DEFAULT_REPLAYS, plan.minimizeNanos());
         Minimization minimization = new Minimization(context, target, files, new Minimization.Terms(
                 options.settings().faults(),
-                FreshExecutions.of(options.strategy(), options.settings(), options.run().maxDeliveries()),
+                FreshExecutions.of(options.strategy(), options.settings(), options.run().limits()),
                 limits.lookingAfresh(), plan.distribution()));
         List<SavedFind> minimized = new ArrayList<>(finds);
         int first = plan.distribution().firstToMinimize(finds.size());

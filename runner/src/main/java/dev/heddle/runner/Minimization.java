@@ -2,11 +2,11 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.UncontrolledException;
@@ -61,8 +61,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     }
 
     private Minimized minimized(Schedule schedule, ProgressListener progress) {
-        boolean longExecutions =
-                target.target().preferences().maxDeliveries() > RunOptions.DEFAULT_MAX_DELIVERIES;
+        boolean longExecutions = target.target().preferences().limits().deliveries() > Limits.DEFAULT_DELIVERIES;
         Minimizer minimizer = new Minimizer(
                 () -> experiment(progress.experiments), Passes.all(terms.faults()),
                 longExecutions ? terms.options().briefly() : terms.options(), progress);

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.runner.Choices;
@@ -66,8 +67,15 @@ public final class SearchOptions {
             names = "--max-deliveries",
             paramLabel = "N",
             description = "The maximum number of deliveries in an execution (default: "
-                    + RunOptions.DEFAULT_MAX_DELIVERIES + ", more for a cluster).")
+                    + Limits.DEFAULT_DELIVERIES + "; a cluster is limited by virtual time).")
     private Long maxDeliveries;
+
+    @Option(
+            names = "--virtual-time",
+            paramLabel = "DUR",
+            description = "The virtual time of an execution before its fair end: 30s, 5m (default: 90s for a cluster,"
+                    + " otherwise no limit).")
+    private String virtualTime;
 
     public CheckOptions checks() {
         return checks;
@@ -87,9 +95,9 @@ public final class SearchOptions {
     }
 
     public RunOptions runOptions(Header header, Target target) {
-        return RunOptions.of(header).withMaxDeliveries(maxDeliveries == null
-                ? target.preferences().maxDeliveries()
-                : UsageException.requirePositive("--max-deliveries", maxDeliveries));
+        long deliveries = maxDeliveries == null ? 0 : UsageException.requirePositive("--max-deliveries", maxDeliveries);
+        long nanos = DurationOption.nanos("--virtual-time", virtualTime);
+        return RunOptions.of(header).withLimits(Choices.limits(deliveries, nanos, target, header.timing()));
     }
 
     public FuzzSettings settings(Target target, Header header) {

@@ -26,8 +26,8 @@ public final class TargetOptions {
     private static final String NO_BUG = "none";
     public static final int DEFAULT_NODES = 4;
     private static final int MAX_NODES = 1000;
-    private static final List<String> SEARCH_OPTIONS =
-            List.of("--seed", "--strategy", "--faults", "--weights", "--commands", "--max-deliveries");
+    private static final List<String> SEARCH_OPTIONS = List.of(
+            "--seed", "--strategy", "--faults", "--weights", "--commands", "--max-deliveries", "--virtual-time");
 
     @Spec
     private CommandSpec spec;

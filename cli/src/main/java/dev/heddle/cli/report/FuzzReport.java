@@ -1,5 +1,6 @@
 package dev.heddle.cli.report;
 
+import dev.heddle.harness.fuzz.Extent;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.json.Json;
@@ -27,6 +28,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("deliveries", tally().deliveries())
                 .put("seconds", Json.rounded(seconds()))
                 .put("deliveriesPerSecond", deliveriesPerSecond())
+                .put("virtualTime", virtualTime())
+                .put("endedBy", endedBy())
                 .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
                 .put("rejected", primary == null ? null : rejected(primary))
                 .put("found", primary == null ? null : found(primary, new Json()))
@@ -36,6 +39,21 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("unchecked", result.unchecked().clauses())
                 .put("coverage", tally().coverage() == null ? null : coverage().json())
                 .put("report", result.report());
+    }
+
+    private Json virtualTime() {
+        Extent extent = tally().extent();
+        return new Json()
+                .put("totalSeconds", extent.totalMillis() / 1e3)
+                .put("meanSeconds", extent.meanMillis() / 1e3)
+                .put("shortestSeconds", extent.shortestMillis() / 1e3)
+                .put("longestSeconds", extent.longestMillis() / 1e3);
+    }
+
+    private Json endedBy() {
+        Json counts = new Json();
+        tally().extent().ends().forEach((end, count) -> counts.put(end.id(), count));
+        return counts;
     }
 
     /** Returns the counts of all executions. */
@@ -102,6 +120,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         } else {
             lines.add(effort());
         }
+        lines.add(tally().extent().line());
         lines.addAll(result.undecided());
         if (tally().coverage() != null) {
             lines.addAll(coverage().lines());

@@ -1,6 +1,7 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.coverage.Coverage;
+import dev.heddle.harness.run.ExecutionEnd;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +20,9 @@ public final class TallyFormat {
         lines.add(line("commands", tally.commands()));
         lines.add(line("answers", tally.answers()));
         lines.add(line("nanos", tally.nanos()));
+        Extent extent = tally.extent();
+        lines.add(line("virtual-millis", extent.totalMillis(), extent.shortestMillis(), extent.longestMillis()));
+        extent.ends().forEach((end, count) -> lines.add(line("ended", end, count)));
         tally.undecided().forEach((id, count) -> lines.add(line("undecided", id, count)));
         if (tally.unjudged() != null) {
             lines.add(line("judged"));
@@ -42,6 +46,8 @@ public final class TallyFormat {
     /** Reads the lines of a tally. Ignores lines with other names. */
     public static Tally read(List<String> lines) {
         long[] numbers = new long[5];
+        long[] millis = new long[3];
+        SortedMap<ExecutionEnd, Long> ends = new TreeMap<>();
         SortedMap<String, Long> undecided = new TreeMap<>();
         SortedMap<String, String> unjudged = null;
         Coverage coverage = null;
@@ -53,6 +59,8 @@ public final class TallyFormat {
                 case "commands" -> numbers[2] = Long.parseLong(parts[1]);
                 case "answers" -> numbers[3] = Long.parseLong(parts[1]);
                 case "nanos" -> numbers[4] = Long.parseLong(parts[1]);
+                case "virtual-millis" -> Arrays.setAll(millis, i -> Long.parseLong(parts[i + 1]));
+                case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
                 case "undecided" -> undecided.put(parts[1], Long.parseLong(parts[2]));
                 case "judged" -> unjudged = new TreeMap<>();
                 case "unjudged" -> unjudged.put(parts[1], parts[2]);
@@ -61,7 +69,8 @@ public final class TallyFormat {
                 default -> { }
             }
         }
+        Extent extent = new Extent(millis[0], millis[1], millis[2], ends);
         return new Tally(
-                numbers[0], numbers[1], numbers[2], numbers[3], undecided, unjudged, coverage, numbers[4]);
+                numbers[0], numbers[1], numbers[2], numbers[3], extent, undecided, unjudged, coverage, numbers[4]);
     }
 }

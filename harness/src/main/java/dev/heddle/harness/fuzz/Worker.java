@@ -33,6 +33,7 @@ final class Worker extends Thread {
     private volatile long deliveries;
     private volatile long commands;
     private volatile long answers;
+    private volatile Extent extent = Extent.NONE;
 
     Worker(Campaign campaign, String name) {
         super(name);
@@ -69,6 +70,7 @@ final class Worker extends Thread {
         Strategy strategy = options.strategy().create(settings, execution.rng());
         Outcome outcome = run(execution, strategy);
         deliveries = deliveries + coordinator.world().deliveries();
+        extent = extent.plus(Extent.ofLast(coordinator));
         for (ClientEvent event : coordinator.world().clients()) {
             if (event instanceof ClientEvent.Answered) {
                 answers = answers + 1;
@@ -130,14 +132,14 @@ final class Worker extends Thread {
 
     /** Returns the running totals, without coverage and invariant statistics. */
     Tally counts() {
-        return new Tally(executions, deliveries, commands, answers, new TreeMap<>(), null, null, 0);
+        return new Tally(executions, deliveries, commands, answers, extent, new TreeMap<>(), null, null, 0);
     }
 
     /** Returns all counts. Call it after the campaign has ended. */
     Tally tally() {
         SortedMap<String, Long> undecided = coordinator == null ? new TreeMap<>() : coordinator.undecided();
         return new Tally(
-                executions, deliveries, commands, answers, undecided,
+                executions, deliveries, commands, answers, extent, undecided,
                 coordinator == null ? null : coordinator.unjudged(), campaign.isCovering() ? coverage : null, 0);
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.fault.End;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
@@ -19,6 +20,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -38,6 +40,7 @@ public final class Coordinator implements AutoCloseable {
     private long heartbeat;
     private long totalSteps;
     private boolean used;
+    private ExecutionEnd end;
 
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
@@ -57,6 +60,7 @@ public final class Coordinator implements AutoCloseable {
     public Outcome run(long seed, Strategy strategy, StepListener listener) {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
         HEARTBEAT.setOpaque(this, ++totalSteps);
+        end = ExecutionEnd.FIND;
         try {
             if (!stopped()) {
                 return new Outcome.Rejected(world.uncontrolled());
@@ -67,6 +71,9 @@ public final class Coordinator implements AutoCloseable {
                     new Execution(new FairEndStrategy(strategy, target.workload(), monitors.goals()), listener);
             world.threads().run(execution::next);
             monitors.end();
+            if (execution.outcome instanceof Outcome.Passed) {
+                end = execution.end();
+            }
             return execution.outcome;
         } finally {
             HEARTBEAT.setOpaque(this, 0L);
@@ -77,13 +84,16 @@ public final class Coordinator implements AutoCloseable {
     private final class Execution {
         private final FairEndStrategy strategy;
         private final StepListener listener;
+        private final Predicate<Cluster> ready = target.newReadiness();
         private long steps;
+        private long stepsBeforeReady;
         private Action action;
         private Outcome outcome;
 
         Execution(FairEndStrategy strategy, StepListener listener) {
             this.strategy = strategy;
             this.listener = listener;
+            world.readiness().set(ready == null);
         }
 
         /** Checks the state after the last step, and takes the next step. Returns false if the execution is over. */
@@ -104,7 +114,12 @@ public final class Coordinator implements AutoCloseable {
 
         /** Chooses the next action; returns the outcome if there is none. */
         private Outcome chosen() {
-            if (!shouldContinue(steps)) {
+            if (!world.readiness().reached()) {
+                world.readiness().set(!world.readiness().booting() && ready.test(world));
+                stepsBeforeReady = steps;
+            }
+            // The fair end has its own limits.
+            if (!world.fairEnd().begun() && deliveriesUsedUp()) {
                 return ended(steps, strategy);
             }
             action = strategy.choose(world);
@@ -120,11 +135,22 @@ public final class Coordinator implements AutoCloseable {
             }
             return violation == null ? null : new Outcome.Violated(violation);
         }
-    }
 
-    /** Returns true if the limits allow another step. The fair end has its own limits. */
-    private boolean shouldContinue(long steps) {
-        return world.fairEnd().begun() || world.deliveries() < options.maxDeliveries() && steps < options.maxSteps();
+        private boolean deliveriesUsedUp() {
+            return options.limits().deliveriesUsedUp(world) || steps - stepsBeforeReady >= options.maxSteps();
+        }
+
+        /** Returns the reason why the execution has ended without a violation. */
+        ExecutionEnd end() {
+            if (!world.readiness().reached()) {
+                return ExecutionEnd.NOT_READY;
+            } else if (strategy.fair()) {
+                return ExecutionEnd.FAIR_END;
+            } else if (world.fairEnd().begun() || deliveriesUsedUp()) {
+                return ExecutionEnd.DELIVERY_LIMIT;
+            }
+            return options.limits().timeUsedUp(world) ? ExecutionEnd.TIME_LIMIT : ExecutionEnd.IDLE;
+        }
     }
 
     /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
@@ -157,6 +183,11 @@ public final class Coordinator implements AutoCloseable {
             violation = monitors.afterStep(node);
         }
         return violation;
+    }
+
+    /** Returns the reason why the last execution ended. */
+    public ExecutionEnd end() {
+        return end;
     }
 
     /** Returns the world of the current execution, or of the last one until the next begins. */

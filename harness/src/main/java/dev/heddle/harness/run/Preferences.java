@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import java.time.Duration;
 import java.util.Map;
@@ -13,20 +14,20 @@ import java.util.Map;
  * @param weights the weights by the name of the move; all others are drawn
  * @param maxClockSkew the maximum offset of a node's clocks
  * @param settleShare the share of executions with a fair end, if the target supports it
- * @param maxDeliveries the maximum number of deliveries in an execution
+ * @param limits the length of an execution
  * @param reaction the virtual time in which the target reacts to a fault, such as the timeout of its failure detector;
  *     zero if it reacts to messages only
  */
 public record Preferences(
         Timing timing, int commands, Map<String, Double> weights, Duration maxClockSkew, double settleShare,
-        long maxDeliveries, Duration reaction) {
+        Limits limits, Duration reaction) {
     /** Low because a fair end can take several times as long as the rest of the execution. */
     private static final double DEFAULT_SETTLE_SHARE = 0.1;
 
     /** The defaults: all weights are drawn, and clocks are off by at most half a second. */
     public static final Preferences DEFAULT =
             new Preferences(Timing.ASYNCHRONOUS, -1, Map.of(), Duration.ofMillis(500), DEFAULT_SETTLE_SHARE,
-                    RunOptions.DEFAULT_MAX_DELIVERIES, Duration.ZERO);
+                    Limits.DEFAULT, Duration.ZERO);
 
     public Preferences {
         if (maxClockSkew.isNegative() || maxClockSkew.compareTo(Duration.ofDays(1)) > 0) {

@@ -60,7 +60,7 @@ public final class Replayer implements AutoCloseable {
         this(target, invariants, RunOptions.of(header));
     }
 
-    /** @param options the run options; {@code maxDeliveries} is ignored */
+    /** @param options the run options; their limits are ignored */
     public Replayer(Target target, List<Invariant> invariants, RunOptions options) {
         coordinator = new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE));
     }

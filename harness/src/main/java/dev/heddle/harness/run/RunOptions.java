@@ -3,23 +3,22 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
 
 /**
  * The options of an execution.
  *
- * @param maxDeliveries the maximum number of deliveries
+ * @param limits the length of an execution
  * @param checkEvery the number of steps between two checks of the invariants
  * @param freshSystems true to create a new actor system for each execution, false to reuse one with the same results
  */
 public record RunOptions(
-        NetworkKind network, Timing timing, long maxDeliveries, int checkEvery, boolean freshSystems) {
-    /** The default maximum number of deliveries. */
-    public static final long DEFAULT_MAX_DELIVERIES = 500;
+        NetworkKind network, Timing timing, Limits limits, int checkEvery, boolean freshSystems) {
     private static final long STEPS_PER_DELIVERY = 16;
 
     public RunOptions {
-        if (maxDeliveries < 1 || checkEvery < 1) {
-            throw new IllegalArgumentException("maxDeliveries and checkEvery must be positive");
+        if (checkEvery < 1) {
+            throw new IllegalArgumentException("checkEvery must be positive");
         }
     }
 
@@ -28,9 +27,9 @@ public record RunOptions(
      * forever.
      */
     public long maxSteps() {
-        return maxDeliveries > Long.MAX_VALUE / STEPS_PER_DELIVERY
+        return limits.deliveries() > Long.MAX_VALUE / STEPS_PER_DELIVERY
                 ? Long.MAX_VALUE
-                : maxDeliveries * STEPS_PER_DELIVERY;
+                : limits.deliveries() * STEPS_PER_DELIVERY;
     }
 
     /** Returns the options for replaying a schedule with this header. */
@@ -40,22 +39,26 @@ public record RunOptions(
 
     /** Returns the default options for a network. */
     public static RunOptions on(NetworkKind network) {
-        return new RunOptions(network, Timing.ASYNCHRONOUS, DEFAULT_MAX_DELIVERIES, 1, false);
+        return new RunOptions(network, Timing.ASYNCHRONOUS, Limits.DEFAULT, 1, false);
     }
 
     public RunOptions withTiming(Timing other) {
-        return new RunOptions(network, other, maxDeliveries, checkEvery, freshSystems);
+        return new RunOptions(network, other, limits, checkEvery, freshSystems);
+    }
+
+    public RunOptions withLimits(Limits other) {
+        return new RunOptions(network, timing, other, checkEvery, freshSystems);
     }
 
     public RunOptions withMaxDeliveries(long limit) {
-        return new RunOptions(network, timing, limit, checkEvery, freshSystems);
+        return withLimits(Limits.ofDeliveries(limit));
     }
 
     public RunOptions withCheckEvery(int steps) {
-        return new RunOptions(network, timing, maxDeliveries, steps, freshSystems);
+        return new RunOptions(network, timing, limits, steps, freshSystems);
     }
 
     public RunOptions withFreshSystems(boolean fresh) {
-        return new RunOptions(network, timing, maxDeliveries, checkEvery, fresh);
+        return new RunOptions(network, timing, limits, checkEvery, fresh);
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.TargetSystem;
@@ -8,6 +9,7 @@ import dev.heddle.harness.world.World;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A configured system under test, which each worker opens once. */
@@ -61,6 +63,14 @@ public interface Target {
      */
     default int settleMillis() {
         return 0;
+    }
+
+    /**
+     * Returns the condition under which the system is ready for commands and faults, for one execution. Returns null
+     * if the system is ready from the beginning.
+     */
+    default Predicate<Cluster> newReadiness() {
+        return null;
     }
 
     /** Opens a new system in {@code world}. It runs only on the calling thread. */

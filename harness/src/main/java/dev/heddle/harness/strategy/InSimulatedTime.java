@@ -72,7 +72,7 @@ public final class InSimulatedTime implements Strategy {
         }
         Action next = world.time().next();
         long due = world.time().nextNanos();
-        earliestNanos = Math.max(earliestNanos, world.nowNanos());
+        earliestNanos = strategy.outOfTime(world) ? world.nowNanos() : Math.max(earliestNanos, world.nowNanos());
         if (next != null && (events > 0 || due <= earliestNanos)) {
             events--;
             return next;

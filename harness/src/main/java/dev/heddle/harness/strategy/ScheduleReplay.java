@@ -85,9 +85,11 @@ public final class ScheduleReplay implements Strategy {
     private Action find(ReplayableEvent event, World world) {
         boolean strict = next <= exact;
         boolean late = world.simulated() && World.EPOCH_NANOS + event.atNanos() < world.nowNanos();
-        Action action = late ? null : event.find(world, strict ? Match.EXACT : Match.EARLIEST);
+        boolean early = !world.readiness().reached() && needsReadiness(At.plain(event));
+        Action action = late || early ? null : event.find(world, strict ? Match.EXACT : Match.EARLIEST);
         if (action == null && strict) {
-            String hindrance = late ? "the time has passed" : event.hindrance(world);
+            String hindrance =
+                    late ? "the time has passed" : early ? "the system is not ready yet" : event.hindrance(world);
             divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));
         } else if (action == null) {
             skipped.add(next);
@@ -95,6 +97,11 @@ public final class ScheduleReplay implements Strategy {
             unconfirmed = action;
         }
         return action;
+    }
+
+    /** Returns true for commands, faults and the fair end, which a search begins only once the system is ready. */
+    private static boolean needsReadiness(Event event) {
+        return event instanceof Event.External && !(event instanceof Boot || event instanceof ScaleOut.Reserve);
     }
 
     /** Records a divergence if the last action's fault did not happen. */

@@ -12,4 +12,9 @@ public interface Strategy {
     default boolean atOnce() {
         return false;
     }
+
+    /** Returns true if the strategy has reached its limit of virtual time, so that its next choice must not wait. */
+    default boolean outOfTime(World world) {
+        return false;
+    }
 }

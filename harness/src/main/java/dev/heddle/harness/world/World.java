@@ -34,6 +34,7 @@ public final class World implements Cluster {
     private final Network network;
     private final Timers timers;
     private final PendingEvents pendingEvents;
+    private final Readiness readiness;
     private final FairEnd fairEnd;
     private final Port port;
     private final Views views = new Views();
@@ -50,6 +51,7 @@ public final class World implements Cluster {
         timers = new Timers(options.timing().model() == Timing.Model.ORDERED);
         network = new Network(options.network(), nodes.all().size());
         pendingEvents = new PendingEvents(options, network, timers, history, failures, context);
+        readiness = new Readiness(context, nodes.all());
         fairEnd = new FairEnd(nodes.all(), pendingEvents);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);
         reset(0);
@@ -70,6 +72,7 @@ public final class World implements Cluster {
         nodes.wipe(endpoints, seed);
         fairEnd.clear();
         context.reset(seed);
+        readiness.set(true);
         failures.clear();
         startedFirst = 0;
         views.forget();
@@ -77,11 +80,7 @@ public final class World implements Cluster {
 
     /** Stops every node that is up without recording it. Call {@link #reset} afterwards. */
     public void stopAll() {
-        for (Node node : nodes.all()) {
-            if (node.up()) {
-                crash(node);
-            }
-        }
+        nodes.all().stream().filter(Node::up).forEach(this::crash);
         views.forget();
         system.reset();
     }
@@ -178,6 +177,10 @@ public final class World implements Cluster {
     /** Returns the simulated time, or null in other models. */
     public SimulatedTime time() {
         return pendingEvents.time();
+    }
+
+    public Readiness readiness() {
+        return readiness;
     }
 
     public FairEnd fairEnd() {

@@ -13,11 +13,12 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.WithFairEnd;
+import dev.heddle.harness.strategy.WithEnd;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.OneLeader;
 import dev.heddle.harness.toy.Script;
@@ -232,7 +233,7 @@ class SettlingTest {
 
     private static List<String> lines(Coordinator coordinator, int seed, int settleMillis) {
         Strategy random = Strategies.all().get(0).create(TARGET.settings(NetworkKind.FIFO), new Rng(seed));
-        coordinator.run(seed, WithFairEnd.sometimes(random, new Rng(~seed), 500, settleMillis, 0.1),
+        coordinator.run(seed, WithEnd.of(random, new Rng(~seed), Limits.DEFAULT, settleMillis, 0.1),
                 StepListener.NONE);
         return new ArrayList<>(Script.lines(coordinator.world().history().events()).lines().toList());
     }

@@ -2,9 +2,9 @@ package dev.heddle.minimizer.engine;
 
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.StrategyFactory;
@@ -14,28 +14,27 @@ import java.util.function.Function;
  * The settings of random executions: those of the search that found the violation.
  *
  * @param settings returns the settings for a target
- * @param maxDeliveries the length limit of an execution
+ * @param limits the length of an execution
  */
 public record FreshExecutions(
-        StrategyFactory strategies, Function<Target, FuzzSettings> settings, long maxDeliveries) {
+        StrategyFactory strategies, Function<Target, FuzzSettings> settings, Limits limits) {
     /** The settings of a search without options. */
     public static final FreshExecutions BY_DEFAULT = new FreshExecutions(
             Strategies.all().get(0),
             target -> new FuzzSettings(
                     target.workload(), target.clients(), target.preferences().commands(), target.faults(),
                     target.preferences().weights()),
-            RunOptions.DEFAULT_MAX_DELIVERIES);
+            Limits.DEFAULT);
 
     /** Returns the settings of a search; each target has its own workload. */
-    public static FreshExecutions of(StrategyFactory strategies, FuzzSettings settings, long maxDeliveries) {
-        return new FreshExecutions(strategies, target -> settings.withWorkload(target.workload()), maxDeliveries);
+    public static FreshExecutions of(StrategyFactory strategies, FuzzSettings settings, Limits limits) {
+        return new FreshExecutions(strategies, target -> settings.withWorkload(target.workload()), limits);
     }
 
-    /** Returns the strategy of one execution, with its limit of deliveries and its fair end. */
+    /** Returns the strategy of one execution, with its limits and its fair end. */
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
         Strategy own = strategies.create(settings.apply(coordinator.target()), execution.rng());
-        Strategy complete = execution.complete(own, coordinator, maxDeliveries);
-        return world ->
-                world.deliveries() >= maxDeliveries && !world.fairEnd().begun() ? null : complete.choose(world);
+        Strategy complete = execution.complete(own, coordinator, limits);
+        return world -> limits.deliveriesUsedUp(world) && !world.fairEnd().begun() ? null : complete.choose(world);
     }
 }

@@ -149,7 +149,7 @@ public final class Check {
         return this;
     }
 
-    /** Sets the maximum number of deliveries in an execution; 0 for the scenario's default. */
+    /** Sets the maximum number of deliveries in an execution; 0 for the scenario's limits. */
     public Check maxDeliveries(long value) {
         maxDeliveries = value;
         return this;
@@ -283,7 +283,7 @@ public final class Check {
         FuzzSettings fuzz = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
                 Choices.faults(faults, target, header.network()), target.preferences().weights());
         RunOptions run = RunOptions.of(header)
-                .withMaxDeliveries(maxDeliveries == 0 ? target.preferences().maxDeliveries() : maxDeliveries);
+                .withLimits(Choices.limits(maxDeliveries, Long.MAX_VALUE, target, header.timing()));
         long nanos = time.isEmpty() ? Long.MAX_VALUE : Durations.nanos(time).orElseThrow();
         return new CampaignOptions(
                 header, Set.copyOf(resolved.invariants()), run, Choices.strategy(strategy, header.timing()), fuzz,

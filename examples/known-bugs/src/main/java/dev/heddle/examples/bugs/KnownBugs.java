@@ -74,7 +74,7 @@ public final class KnownBugs {
                 target.workload(), target.clients(), -1, target.faults(), target.preferences().weights());
         StrategyFactory strategies = Strategies.all().get(0);
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(target.preferences().timing())
-                .withMaxDeliveries(target.preferences().maxDeliveries());
+                .withLimits(target.preferences().limits());
         // Some scenarios throw exceptions on purpose.
         List<Invariant> invariants = target.invariants().stream()
                 .filter(invariant -> !invariant.id().equals("no-uncaught-exception")).toList();

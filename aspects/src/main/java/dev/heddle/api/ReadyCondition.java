@@ -1,0 +1,24 @@
+package dev.heddle.api;
+
+import dev.heddle.harness.invariant.Cluster;
+import java.util.function.Predicate;
+
+/** The condition of {@link Scenario#readyWhen} in one execution. It is false while a node that it reads is down. */
+final class ReadyCondition implements Predicate<Cluster> {
+    private final Definition scenario;
+    private final AnswerHistory history;
+
+    ReadyCondition(Definition scenario) {
+        this.scenario = scenario;
+        history = new AnswerHistory(scenario);
+    }
+
+    @Override
+    public boolean test(Cluster cluster) {
+        try {
+            return scenario.ready.test(new States(cluster, scenario.nodes(), history));
+        } catch (States.NodeDownException down) {
+            return false;
+        }
+    }
+}

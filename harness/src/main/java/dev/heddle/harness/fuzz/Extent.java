@@ -1,0 +1,61 @@
+package dev.heddle.harness.fuzz;
+
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.world.World;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The virtual time that executions covered, including their fair ends, and the reasons why they ended.
+ *
+ * @param ends the number of executions for each reason, without zeros
+ */
+public record Extent(long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends) {
+    /** The extent of no executions. */
+    public static final Extent NONE = new Extent(0, 0, 0, new TreeMap<>());
+
+    /** Returns the extent of the execution that a coordinator has just run. */
+    static Extent ofLast(Coordinator coordinator) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
+        return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)));
+    }
+
+    Extent plus(Extent other) {
+        if (ends.isEmpty() || other.ends.isEmpty()) {
+            return ends.isEmpty() ? other : this;
+        }
+        SortedMap<ExecutionEnd, Long> sum = new TreeMap<>(ends);
+        other.ends.forEach((end, count) -> sum.merge(end, count, Long::sum));
+        return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
+                Math.max(longestMillis, other.longestMillis), sum);
+    }
+
+    /** Returns the number of executions that ended for a reason. */
+    public long count(ExecutionEnd end) {
+        return ends.getOrDefault(end, 0L);
+    }
+
+    public long meanMillis() {
+        return totalMillis / Math.max(1, ends.values().stream().mapToLong(Long::longValue).sum());
+    }
+
+    /** Returns a summary in one line. */
+    public String line() {
+        String range = shortestMillis == longestMillis
+                ? ""
+                : " (" + time(shortestMillis) + " to " + time(longestMillis) + ")";
+        return "virtual time: " + time(meanMillis()) + " per execution" + range + ends.entrySet().stream()
+                .map(count -> "; " + Quantity.of(count.getValue()) + " " + count.getKey().words())
+                .collect(Collectors.joining());
+    }
+
+    private static String time(long millis) {
+        return millis < 1000 ? millis + " ms" : String.format(Locale.ROOT, "%,.1f s", millis / 1e3);
+    }
+}

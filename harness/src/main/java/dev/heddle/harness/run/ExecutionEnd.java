@@ -1,0 +1,29 @@
+package dev.heddle.harness.run;
+
+import java.util.Locale;
+
+/** The reason why an execution ended. */
+public enum ExecutionEnd {
+    TIME_LIMIT("reached the limit of virtual time"),
+    DELIVERY_LIMIT("reached the limit of deliveries"),
+    FAIR_END("completed a fair end"),
+    IDLE("had nothing left to do"),
+    NOT_READY("never became ready"),
+    FIND("ended with a violation or an error");
+
+    private final String words;
+
+    ExecutionEnd(String words) {
+        this.words = words;
+    }
+
+    /** Returns the name in JSON, such as {@code time-limit}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the predicate of a sentence about executions that ended for this reason. */
+    public String words() {
+        return words;
+    }
+}

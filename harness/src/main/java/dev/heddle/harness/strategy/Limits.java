@@ -1,0 +1,52 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.world.Readiness;
+import dev.heddle.harness.world.World;
+import java.time.Duration;
+
+/**
+ * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the fair end.
+ *
+ * @param deliveries the maximum number of deliveries
+ * @param nanos the maximum virtual time, or {@link Long#MAX_VALUE} if only deliveries count
+ */
+public record Limits(long deliveries, long nanos) {
+    /** The default maximum number of deliveries, for targets without a limit of time. */
+    public static final int DEFAULT_DELIVERIES = 500;
+
+    /** The limits of a target that sets none. */
+    public static final Limits DEFAULT = ofDeliveries(DEFAULT_DELIVERIES);
+
+    /** With a limit of time, deliveries are limited only to end an execution in which time hardly passes. */
+    private static final long SAFETY_DELIVERIES = 200_000;
+    private static final long SAFETY_DELIVERIES_PER_MILLISECOND = 2;
+
+    public Limits {
+        if (deliveries < 1 || nanos < 1) {
+            throw new IllegalArgumentException("the limits of an execution must be positive");
+        }
+    }
+
+    public static Limits ofDeliveries(long deliveries) {
+        return new Limits(deliveries, Long.MAX_VALUE);
+    }
+
+    /** Returns a limit of virtual time, with a generous limit of deliveries. */
+    public static Limits ofTime(Duration time) {
+        return new Limits(
+                Math.max(SAFETY_DELIVERIES, SAFETY_DELIVERIES_PER_MILLISECOND * time.toMillis()), time.toNanos());
+    }
+
+    /** Returns true if there is a limit of time. */
+    public boolean timed() {
+        return nanos != Long.MAX_VALUE;
+    }
+
+    public boolean deliveriesUsedUp(World world) {
+        return world.readiness().deliveries() >= deliveries;
+    }
+
+    public boolean timeUsedUp(World world) {
+        return world.readiness().elapsedNanos() >= nanos;
+    }
+}

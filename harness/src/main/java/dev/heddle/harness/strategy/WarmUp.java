@@ -1,0 +1,57 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Readiness;
+import dev.heddle.harness.world.World;
+import java.time.Duration;
+
+/**
+ * Lets the system run without commands and faults until it is {@linkplain Readiness ready}, and then delegates to
+ * another strategy.
+ *
+ * <p>Many systems need some time before they serve clients, and do not tell when that is. So some executions with a
+ * limit of time wait for a random part of that time. Otherwise a few commands would all be sent in the first seconds.
+ */
+public final class WarmUp implements Strategy {
+    /** The limits within which a system must become ready. */
+    private static final Limits PATIENCE = Limits.ofTime(Duration.ofMinutes(10));
+
+    /** The share of executions that wait for a random time. */
+    private static final double WAITING = 1.0 / 3;
+
+    private final Strategy after;
+    private final long waitNanos;
+    private boolean over;
+
+    /**
+     * @param rng a separate generator, so that the strategy's choices are unaffected
+     * @param longestNanos the longest random wait; 0 for none
+     */
+    public WarmUp(Strategy after, Rng rng, long longestNanos) {
+        this.after = after;
+        waitNanos = rng.chance(WAITING) ? (long) (rng.nextDouble() * longestNanos) : 0;
+    }
+
+    @Override
+    public Action choose(World world) {
+        Readiness readiness = world.readiness();
+        over |= readiness.reached() && waitNanos == 0;
+        if (over || readiness.booting()) {
+            return after.choose(world);
+        } else if (readiness.reached()) {
+            long leftNanos = waitNanos - readiness.elapsedNanos();
+            over = leftNanos <= 0 || world.time().nextNanos() - world.nowNanos() > leftNanos;
+            return over ? after.choose(world) : next(world);
+        }
+        boolean hopeless = world.deliveries() >= PATIENCE.deliveries()
+                || world.nowNanos() - World.EPOCH_NANOS >= PATIENCE.nanos();
+        return hopeless ? null : next(world);
+    }
+
+    /** Returns the next action by the rule of the fair end, or null if nothing is pending. */
+    private static Action next(World world) {
+        Action oldest = world.fairEnd().oldest();
+        return oldest != null ? oldest : world.fairEnd().dueFirst();
+    }
+}

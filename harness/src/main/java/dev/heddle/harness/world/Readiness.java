@@ -1,0 +1,46 @@
+package dev.heddle.harness.world;
+
+import java.util.List;
+
+/**
+ * The moment at which the system became ready for commands and faults. The limits of an execution count from there. A
+ * system without a condition for readiness is ready from the beginning.
+ */
+public final class Readiness {
+    private final StepContext context;
+    private final List<Node> nodes;
+    private boolean reached;
+    private long sinceNanos;
+    private long sinceDeliveries;
+
+    Readiness(StepContext context, List<Node> nodes) {
+        this.context = context;
+        this.nodes = nodes;
+    }
+
+    /** Records whether the system is ready now. */
+    public void set(boolean ready) {
+        reached = ready;
+        sinceNanos = context.nowNanos();
+        sinceDeliveries = context.deliveries();
+    }
+
+    public boolean reached() {
+        return reached;
+    }
+
+    /** Returns true while some node that is not reserved has never started. */
+    public boolean booting() {
+        return nodes.stream().anyMatch(node -> node.incarnation() == 0 && !node.reserved());
+    }
+
+    /** Returns the virtual time since the system became ready, or 0 before that. */
+    public long elapsedNanos() {
+        return reached ? context.nowNanos() - sinceNanos : 0;
+    }
+
+    /** Returns the number of deliveries since the system became ready, or 0 before that. */
+    public long deliveries() {
+        return reached ? context.deliveries() - sinceDeliveries : 0;
+    }
+}
