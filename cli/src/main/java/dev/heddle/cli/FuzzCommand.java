@@ -7,6 +7,7 @@ import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.CampaignFile;
 import dev.heddle.cli.report.FuzzReport;
+import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
@@ -19,6 +20,8 @@ import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
+import dev.heddle.runner.check.CaseResult;
+import dev.heddle.runner.check.SearchJudge;
 import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,6 +81,12 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
     private String out = "runs";
 
+    @Option(names = "--as-test", hidden = true, description = "Judge the search as a test case with this corpus.")
+    private Path corpus;
+
+    @Option(names = "--as-test-keep", hidden = true, description = "Copy the find of a test case into its corpus.")
+    private boolean keep;
+
     @Override
     public Integer call() {
         return distribution.run(classPath(), output()::remark, this::run);
@@ -101,7 +110,8 @@ final class FuzzCommand extends Subcommand {
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = listener.during(() -> new FuzzRun(context, resolved, files, plan).run());
-            int exit = report(new FuzzReport(result, environment().interrupts().requested(), secondsBefore), files);
+            FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
+            int exit = report(report, json(report, resolved), files);
             if (result.finds().isEmpty()) {
                 needsOfBugs(resolved).forEach(output()::remark);
             }
@@ -150,10 +160,18 @@ final class FuzzCommand extends Subcommand {
         }
     }
 
-    private int report(FuzzReport report, RunFiles files) {
+    private Json json(FuzzReport report, ResolvedTarget resolved) {
+        if (corpus == null || report.interrupted()) {
+            return report.json();
+        }
+        CaseResult judged = new SearchJudge(corpus, keep, verifier()::command).judge(report.result(), resolved);
+        return report.json().put("case", JsonParts.testCase(judged));
+    }
+
+    private int report(FuzzReport report, Json json, RunFiles files) {
         FuzzResult result = report.result();
         Path campaign = keepGoing ? files.save(FuzzRun.CAMPAIGN_PAGE, new CampaignFile(report).html()) : null;
-        Json json = report.json().put("campaign", campaign);
+        json.put("campaign", campaign);
         if (keepGoing || coverage || !result.finds().isEmpty()) {
             files.save("summary.json", json + "\n");
         }

@@ -6,12 +6,16 @@ import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
+import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.SecondHashes;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.CaseResult;
+import dev.heddle.runner.check.ScheduleJudge;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
@@ -55,8 +59,16 @@ final class ReplayCommand extends Subcommand {
     @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
     private String trace;
 
+    @Option(names = "--as-test", hidden = true, description = "Judge each schedule as a test case.")
+    private boolean asTest;
+
     @Override
     public Integer call() {
+        if (asTest) {
+            output().result(JsonParts.result(ExitCode.OK, null)
+                    .put("schedules", files.stream().map(this::testCase).toList()));
+            return ExitCode.OK;
+        }
         UsageException.requirePositive("--times", times);
         if (trace != null) {
             TextFile.check("--trace", trace, files.get(0));
@@ -78,6 +90,24 @@ final class ReplayCommand extends Subcommand {
         output().result(JsonParts.result(deciding.exit(), deciding.message())
                 .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList()));
         return deciding.exit();
+    }
+
+    /** Returns the member {@code case} for a schedule, or the member {@code message} if it cannot be judged. */
+    private Json testCase(String name) {
+        Json json = new Json().put("schedule", name);
+        try {
+            Path file = Path.of(name);
+            Schedule schedule = checks.read(name).schedule();
+            String command = environment().verifier(classPath, output()).command(file);
+            try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
+                CaseResult result = new ScheduleJudge(file, schedule, resolved, command).judge();
+                return json.put("case", JsonParts.testCase(result));
+            }
+        } catch (UsageException e) {
+            return json.put("message", e.about(name).getMessage());
+        } catch (HookError | UncontrolledException e) {
+            return json.put("message", name + ": " + e.getMessage());
+        }
     }
 
     private ReplayVerdict replayOrSay(String file) {

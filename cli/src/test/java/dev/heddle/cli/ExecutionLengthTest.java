@@ -74,6 +74,14 @@ class ExecutionLengthTest {
     }
 
     @Test
+    void aSystemThatIsNeverReadyHasCheckedNothing() {
+        CliRun run = fuzz("hopeless", "--executions 2");
+
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertEquals("heddle: the search checked nothing: the condition of readyWhen never became true\n", run.err());
+    }
+
+    @Test
     void aScheduleCannotSendACommandBeforeTheSystemIsReady() throws IOException {
         Map<?, ?> json = fuzz("unanswered", "--executions 20 --json").json();
         Path minimized = Path.of((String) ((Map<?, ?>) json.get("minimized")).get("schedule"));

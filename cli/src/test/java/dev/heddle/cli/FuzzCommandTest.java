@@ -163,7 +163,8 @@ class FuzzCommandTest {
     void timeBudgetEndsTheCampaign() {
         CliRun run = fuzz("--time", "200ms", "--quiet");
         assertEquals(ExitCode.OK, run.exit());
-        assertTrue(run.out().matches("seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?not checked: .*\n"),
+        assertTrue(run.out().matches(
+                        "seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?virtual time: .*\nnot checked: .*\n"),
                 run.out());
     }
 

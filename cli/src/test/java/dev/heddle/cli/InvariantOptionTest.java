@@ -44,6 +44,15 @@ class InvariantOptionTest {
     }
 
     @Test
+    void aSearchWhoseOnlyPropertyNeverAppliesHasCheckedNothing() {
+        CliRun run = fuzz("throwing", " --commands 0 --json");
+
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.json().get("message").toString().contains("no-progress was never checked"), run.out());
+        assertEquals(ExitCode.OK, fuzz("throwing", " --commands 0 --share 1/2").exit(), "merge decides");
+    }
+
+    @Test
     void misspeltNamesAreRefused() {
         for (CliRun run : List.of(fuzz("misspelt", ""), fuzz("throwing", " --skip-invariant no-uncaught-exceptoin"))) {
             assertEquals(ExitCode.USAGE, run.exit(), run.toString());

@@ -2,6 +2,7 @@ package dev.heddle.trial;
 
 import static dev.heddle.api.Scenario.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,22 +93,36 @@ class CheckTest {
 
     @Test
     void refusesAScenarioInWhichNothingIsChecked() {
-        String withoutProperties = refusal(() -> {
-            var glass = node("glass", n -> new Glass(false, false));
-            return Scenario.of(glass).clientsSend(glass, rng -> "pour");
-        });
-        assertTrue(withoutProperties.startsWith("this test checked nothing: the scenario has no properties (add one"
-                + " with always, never or eventually)"), withoutProperties);
-        assertEquals("this test checked nothing: no actor received a message after its start; clients issued no"
-                + " commands", refusal(() -> {
-                    var glass = node("glass", n -> new Glass(false, false));
-                    return Scenario.of(glass).always("holds", s -> s.of(glass).drops() <= Glass.HOLDS);
-                }));
+        assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
+                        + " eventually); no actor received a message after its start; clients issued no commands",
+                refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
         String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))
                 .answersEachCommand(Duration.ofSeconds(1)));
         assertTrue(withoutCommands.startsWith(
-                "this test checked nothing: clients issued no commands; no-progress was never checked"),
+                "the search checked nothing: clients issued no commands; no-progress was never checked"),
                 withoutCommands);
+    }
+
+    @Test
+    void needsNoPropertiesIfActorsRun() {
+        Heddle.settings().executions(20).check(() -> Scenario.of(node("tap", n -> new Tap())));
+    }
+
+    @Test
+    void skipsAnInvariantByName() {
+        Heddle.settings().executions(20).skipInvariants("runs").check(() -> full().never("runs", s -> true));
+    }
+
+    @Test
+    void aRejectionClaimsNoHangingThread() {
+        AssertionError error = assertThrows(AssertionError.class, () -> Heddle.check(() ->
+                Scenario.of(node("tap", n -> {
+                    Thread.currentThread().interrupt();
+                    return new Tap();
+                }))));
+
+        assertTrue(error.getMessage().startsWith("rejected: "), error.getMessage());
+        assertFalse(error.getMessage().contains("hangs"), error.getMessage());
     }
 
     @Test

@@ -1,12 +1,8 @@
 package dev.heddle.maven;
 
-import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.maven.TestReport.Case;
-import dev.heddle.maven.TestReport.Status;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -145,57 +141,13 @@ final class FuzzMojo extends HeddleMojo {
                 .put("--max-deliveries", maxDeliveries).put("--virtual-time", virtualTime)
                 .putAll("--target-option", targetOptions)
                 .putAll("--invariant", invariants).putAll("--skip-invariant", skipInvariants)
-                .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs).put("--out", out());
+                .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs)
+                .put("--out", out()).put("--as-test", corpus()).add(keep ? List.of("--as-test-keep") : List.of());
         ResultJson json = heddle(options);
         String name = "fuzz seed " + seedOfAll
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))
                 + (time == null ? "" : ", " + time);
-        if (json.text("outcome").equals("passed")) {
-            ResultText.caveats(json).forEach(caveat -> getLog().warn(scenario + ": " + caveat));
-        }
-        double seconds = json.number("seconds");
-        return switch (json.text("outcome")) {
-            case "passed" -> new Case(name, seconds, Status.PASSED, "", "");
-            case "violation" -> new Case(name, seconds, Status.FAILED, json.object("violation").text("headline"),
-                    found(scenario, seedOfAll, json));
-            case "rejected" -> new Case(name, seconds, Status.FAILED,
-                    "rejected: " + json.object("rejected").text("what"), ResultText.rejected(json.object("rejected")));
-            default -> new Case(name, seconds, Status.ERROR, json.text("message"), "");
-        };
-    }
-
-    /** Returns the details of a find. */
-    private String found(String scenario, String seedOfAll, ResultJson json) throws IOException {
-        ResultJson found = json.object("found");
-        ResultJson minimized = json.object("minimized");
-        boolean small = ResultText.isUsable(minimized);
-        Path schedule = Path.of(small ? minimized.text("schedule") : found.text("schedule"));
-        List<String> lines = new ArrayList<>(ResultText.found(found, minimized));
-        if (small) {
-            lines.addAll(traceLines(schedule.resolveSibling("minimized.trace")));
-        }
-        String invariant = json.object("violation").text("invariant");
-        CorpusPlace place = CorpusPlace.of(base().resolve(corpus()),
-                CorpusPlace.name(scenario, invariant, seedOfAll), contents(schedule));
-        Path kept = relative(place.file());
-        lines.addAll(keeping(schedule, place));
-        boolean there = keep || place.kept();
-        lines.addAll(replayHints((there ? kept : schedule).toString(), schedule.resolveSibling("report.html")));
-        return String.join("\n", lines);
-    }
-
-    /** Copies a find into the corpus, or returns the command that does. */
-    private List<String> keeping(Path schedule, CorpusPlace place) throws IOException {
-        Path kept = relative(place.file());
-        if (place.kept()) {
-            return List.of("it is in the corpus already: " + kept);
-        } else if (keep) {
-            Files.createDirectories(place.file().getParent());
-            Files.writeString(place.file(), contents(schedule));
-            return List.of("kept as " + kept + ": commit it, and heddle:replay runs it in each build");
-        }
-        String folder = Files.isDirectory(base().resolve(corpus())) ? "" : "mkdir -p " + corpus() + " && ";
-        return List.of("keep it, so that heddle:replay runs it in each build:",
-                "  " + folder + "cp -i " + schedule + " " + kept);
+        Case result = Case.of(name, json);
+        return json.has("report") ? result.shownIn(json.text("report")) : result;
     }
 }

@@ -178,33 +178,6 @@ abstract class HeddleMojo extends AbstractMojo {
         return relative(corpus.toPath());
     }
 
-    /** Returns the contents of a file, or an empty text if it cannot be read. */
-    final String contents(Path file) {
-        try {
-            return Files.readString(base().resolve(file));
-        } catch (IOException e) {
-            getLog().warn(file + " cannot be read: " + e.getMessage());
-            return "";
-        }
-    }
-
-    /** Returns the explanation and the steps of a trace, without the schedule's header. */
-    final List<String> traceLines(Path trace) {
-        List<String> lines = new ArrayList<>(List.of(""));
-        contents(trace).lines().dropWhile(line -> !line.isEmpty()).skip(1).forEach(lines::add);
-        lines.add("");
-        return lines;
-    }
-
-    /** Returns lines with a schedule's replay command and report page. */
-    final List<String> replayHints(String schedule, Path page) {
-        List<String> lines = new ArrayList<>(List.of("replay it alone:", "  " + REPLAY + schedule));
-        if (Files.exists(base().resolve(page))) {
-            lines.add("look at it: " + page);
-        }
-        return lines;
-    }
-
     /** Writes a report, and logs it except for errors, which the caller throws. Returns a line for each failure. */
     final List<String> report(TestReport report) throws IOException {
         report.write(reports());

@@ -1,6 +1,7 @@
 package dev.heddle.maven;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
@@ -31,7 +32,16 @@ final class MinimizeMojo extends HeddleMojo {
         if (minimized.text("schedule").isEmpty()) {
             requireNoErrors(List.of(json.text("message")));
         }
-        ResultText.found(json.object("found"), minimized).stream().skip(1).forEach(getLog()::info);
-        traceLines(Path.of(minimized.text("schedule")).resolveSibling("minimized.trace")).forEach(getLog()::info);
+        Path file = Path.of(minimized.text("schedule"));
+        getLog().info("minimized to " + minimized.text("length")
+                + (minimized.text("oneMinimal").equals("true") ? ", 1-minimal" : "") + ": " + file);
+        if (json.has("message")) {
+            getLog().warn(json.text("message"));
+        }
+        Path trace = base().resolve(file).resolveSibling("minimized.trace");
+        if (Files.exists(trace)) {
+            // The schedule's header ends at the first empty line.
+            Files.readString(trace).lines().dropWhile(line -> !line.isEmpty()).forEach(getLog()::info);
+        }
     }
 }

@@ -27,7 +27,21 @@ record TestReport(String name, List<Case> cases) {
      * @param message one line, empty if the case passed
      * @param text the details
      */
-    record Case(String name, double seconds, Status status, String message, String text) {}
+    record Case(String name, double seconds, Status status, String message, String text) {
+        /** Returns the case as the runner has judged it. A result without a judged case is an error. */
+        static Case of(String name, ResultJson result) {
+            ResultJson judged = result.object("case");
+            return result.has("case")
+                    ? new Case(name, result.number("seconds"), Status.valueOf(judged.text("status")),
+                            judged.text("message"), String.join("\n", judged.texts("details")))
+                    : new Case(name, result.number("seconds"), Status.ERROR, result.text("message"), "");
+        }
+
+        /** Returns the case with a line that names its report page. */
+        Case shownIn(Object page) {
+            return new Case(name, seconds, status, message, text + "\nlook at it: " + page);
+        }
+    }
 
     /** Returns the messages of the errors. */
     List<String> errors() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.maven.TestReport.Case;
 import dev.heddle.maven.TestReport.Status;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -41,5 +42,13 @@ class TestReportTest {
         String markdown = REPORT.markdown();
         assertTrue(markdown.contains("| failed | breaks | a &lt;b> & \"c\" \u0000 \ud800 \\| ]]> \tend |\n"), markdown);
         assertTrue(markdown.contains("| skipped | stale | old |\n"), markdown);
+    }
+
+    @Test
+    void aCaseIsTakenFromTheRunnerAndAnythingElseIsAnError() throws IOException {
+        assertEquals(new Case("a", 0, Status.SKIPPED, "stale", "one\ntwo"), Case.of("a", ResultJson.parse("""
+                {"case":{"status":"SKIPPED","message":"stale","details":["one","two"]}}""")));
+        assertEquals(new Case("a", 0, Status.ERROR, "the search checked nothing", ""), Case.of("a", ResultJson.parse("""
+                {"outcome":"error","exit":2,"message":"the search checked nothing"}""")));
     }
 }

@@ -36,4 +36,9 @@ public interface Distribution {
     default Tally total(Tally own) {
         return own;
     }
+
+    /** Returns true if {@link #total} covers only a part of the campaign, because the parts are merged later. */
+    default boolean isPart() {
+        return false;
+    }
 }

@@ -5,6 +5,7 @@ import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +31,38 @@ public record FuzzResult(
         return finds.stream().min(Comparator.comparingInt(find -> ExitCode.rank(find.exit())));
     }
 
-    /** Returns one line for each invariant that reached a limit in some executions. */
-    public List<String> undecided() {
-        return campaign.tally().undecided().entrySet().stream()
-                .map(count -> count.getKey() + ": undecided in " + Quantity.of(count.getValue(), "execution")
-                        + " (a search or a fair end reached its limit)")
-                .toList();
+    /** Returns the exit code of the run. A search that checked nothing does not pass. */
+    public int exit() {
+        return primary().map(SavedFind::exit).orElse(checkedNothing() ? ExitCode.USAGE : ExitCode.OK);
+    }
+
+    private boolean checkedNothing() {
+        return finds.isEmpty() && unchecked.everything();
+    }
+
+    /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
+    public List<UsageException> mistakes() {
+        if (checkedNothing()) {
+            return List.of(new UsageException("the search checked nothing: " + String.join("; ", unchecked.clauses())));
+        }
+        return finds.stream().filter(find -> find.error() != null).map(FuzzResult::mistake).toList();
+    }
+
+    private static UsageException mistake(SavedFind find) {
+        String schedule = find.schedule() == null
+                ? ""
+                : "; the schedule so far is " + find.schedule().toString().replace('\\', '/');
+        return new UsageException(find.error().getMessage() + schedule, find.error());
+    }
+
+    /** Returns lines about the reach of the search: its virtual time, and what it left unchecked or undecided. */
+    public List<String> reach() {
+        List<String> lines = new ArrayList<>(List.of(campaign.tally().extent().line()));
+        if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {
+            lines.add("not checked: " + String.join("; ", unchecked.clauses()));
+        }
+        campaign.tally().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
+                + Quantity.of(count, "execution") + " (a search or a fair end reached its limit)"));
+        return lines;
     }
 }

@@ -8,17 +8,13 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
-import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * A search for violations that saves, verifies, minimizes and explains its finds.
@@ -65,8 +61,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         // Add the head start of any process that began this campaign earlier.
         long nanosToFind = (observer.nanosToFind > 0 ? observer.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
+        Unchecked unchecked = plan.distribution().isPart() ? Unchecked.UNKNOWN : Unchecked.of(target, total);
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
-                unchecked(total), finds, pages(finds));
+                unchecked, finds, pages(finds));
     }
 
     /** Runs the campaign. Its finds are on disk even if it ends with an error. */
@@ -88,37 +85,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             }
             throw e;
         }
-    }
-
-    private Unchecked unchecked(Tally tally) {
-        List<String> clauses = new ArrayList<>();
-        if (tally.executions() == 0) {
-            return new Unchecked(List.of("the search ended before its first execution; give it more time"), true);
-        }
-        if (target.hasOnlyGeneralInvariants()) {
-            clauses.add("the scenario has no properties (add one with always, never or eventually)");
-        }
-        boolean idle = tally.deliveries() <= tally.executions() * target.target().nodes().size();
-        if (idle) {
-            clauses.add("no actor received a message after its start");
-        }
-        if (tally.commands() == 0 && !target.target().needsNoCommands()) {
-            clauses.add("clients issued no commands");
-        } else if (tally.commands() > 0 && tally.answers() == 0) {
-            clauses.add("none of " + Quantity.of(tally.commands(), "command") + " was answered");
-        }
-        Map<String, String> unjudged = tally.unjudged() == null ? Map.of() : tally.unjudged();
-        unjudged.forEach((id, needs) -> clauses.add(id + " was never checked, because it needs " + needs));
-        return new Unchecked(clauses, idle || checksNone(unjudged.keySet()));
-    }
-
-    /** Returns true if no property was checked. A search that ran out of time might have checked some later. */
-    private boolean checksNone(Set<String> unjudged) {
-        Set<String> properties = new HashSet<>(plan.campaign().invariants());
-        GeneralInvariants.all().forEach(general -> properties.remove(general.id()));
-        return properties.isEmpty()
-                ? target.header().checks().invariants().isEmpty()
-                : plan.campaign().timeNanos() == Long.MAX_VALUE && unjudged.containsAll(properties);
     }
 
     private List<SavedFind> verified(List<SavedFind> finds) {

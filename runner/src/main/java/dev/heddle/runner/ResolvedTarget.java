@@ -12,7 +12,6 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.world.HookError;
-import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.List;
 import java.util.Optional;
@@ -130,12 +129,6 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         Stream<String> selected =
                 checks.invariants().isEmpty() ? Stream.concat(usual.stream(), recorded) : checks.invariants().stream();
         return selected.filter(id -> !checks.skipped().contains(id)).toList();
-    }
-
-    /** Returns true if the scenario defines no invariants of its own. */
-    boolean hasOnlyGeneralInvariants() {
-        return target.optionalInvariants().isEmpty()
-                && ids(GeneralInvariants.all()).containsAll(ids(target.invariants()));
     }
 
     private static List<String> ids(List<Invariant> invariants) {

@@ -54,6 +54,11 @@ public final class DistributionOptions {
             return new LocalQueue(options, number - 1, of);
         }
 
+        @Override
+        public boolean isPart() {
+            return true;
+        }
+
         /** @throws UsageException if the text does not have the form K/N */
         static Part parse(String text) {
             String[] parts = text.split("/");

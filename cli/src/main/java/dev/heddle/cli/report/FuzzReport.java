@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.SavedFind;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     public int exit() {
-        return interrupted ? ExitCode.INTERRUPTED : result.primary().map(SavedFind::exit).orElse(ExitCode.OK);
+        return interrupted ? ExitCode.INTERRUPTED : result.exit();
     }
 
     /** Returns the error message, or null. */
@@ -109,19 +110,15 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add("interrupted; what was found so far is saved");
         }
         if (result.finds().isEmpty()) {
-            lines.add((interrupted ? "nothing was found: " : "no violation: ") + effort());
+            lines.add((exit() == ExitCode.OK ? "no violation: " : "nothing was found: ") + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
                         + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
             }
-            if (!result.unchecked().clauses().isEmpty()) {
-                lines.add("not checked: " + String.join("; ", result.unchecked().clauses()));
-            }
         } else {
             lines.add(effort());
         }
-        lines.add(tally().extent().line());
-        lines.addAll(result.undecided());
+        lines.addAll(result.reach());
         if (tally().coverage() != null) {
             lines.addAll(coverage().lines());
         }
@@ -146,14 +143,11 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .toList();
     }
 
-    /** Returns the errors of the scenario's own code. */
+    /** Returns the mistakes in the scenario or the settings. An interrupted search may have checked nothing yet. */
     public List<String> errors() {
-        return result.finds().stream()
-                .filter(find -> find.error() != null)
-                .map(find -> find.error().getMessage() + (find.schedule() == null
-                        ? ""
-                        : "; the schedule so far is " + text(find.schedule())))
-                .toList();
+        return interrupted && result.finds().isEmpty()
+                ? List.of()
+                : result.mistakes().stream().map(UsageException::getMessage).toList();
     }
 
     /** Describes a find before minimization. */

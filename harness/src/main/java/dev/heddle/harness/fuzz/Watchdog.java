@@ -67,8 +67,7 @@ public final class Watchdog {
 
     private UncontrolledBehavior uncontrolled(long millis) {
         String time = millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
-        Throwable where = new Throwable("the thread that hangs");
-        where.setStackTrace(thread.getStackTrace());
+        Throwable where = new UncontrolledBehavior.HangingThread(thread);
         return step == OPENING
                 ? new UncontrolledBehavior(
                         "the target has been starting for " + time,

@@ -21,6 +21,25 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
         culprit = UnreadableException.unlessReadable(culprit);
     }
 
+    /** The stack of a thread that does not return. */
+    public static final class HangingThread extends Throwable {
+        private static final long serialVersionUID = 1L;
+
+        public HangingThread(Thread thread) {
+            setStackTrace(thread.getStackTrace());
+        }
+
+        @Override
+        public String toString() {
+            return "the thread that hangs";
+        }
+    }
+
+    /** Returns true if a thread is still running the code that is to blame. */
+    public boolean hangs() {
+        return culprit instanceof HangingThread;
+    }
+
     /** Returns the stack trace of the behavior, one frame a line. */
     public List<String> stack() {
         List<String> lines = new ArrayList<>();

@@ -16,6 +16,12 @@ import java.util.Map;
  *     only one scenario
  */
 public record ScenarioName(String type, String method) {
+    /** Returns the name that a schedule's target stands for; the inverse of {@link #id}. */
+    static ScenarioName parse(String target) {
+        String[] parts = target.split("#", 2);
+        return new ScenarioName(parts[0], parts.length == 1 ? "" : parts[1]);
+    }
+
     /** Finds the method behind a method reference or a lambda. */
     static ScenarioName of(ScenarioSupplier scenario) {
         SerializedLambda lambda = lambda(scenario);

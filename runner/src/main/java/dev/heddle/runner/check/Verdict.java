@@ -1,11 +1,9 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.harness.schedule.ApplicationCode;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -17,10 +15,15 @@ import java.util.stream.Stream;
  * @param stack the stack trace of failures
  */
 public record Verdict(String testClass, String method, StackTraceElement[] stack) {
+    static final RunListener NOTES = new RunListener() {
+        @Override
+        public void note(String message) {
+            System.err.println("heddle: " + message);
+        }
+    };
+
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
-    private static final int MAX_LINES = 200;
-    private static final int HEAD = 60;
 
     /** Returns the builder for a test method. The stack trace of failures contains only this method. */
     public static Verdict ofMethod(String testClass, String method) {
@@ -41,21 +44,20 @@ public record Verdict(String testClass, String method, StackTraceElement[] stack
         return new Verdict(caller.getClassName(), method, stack.toArray(StackTraceElement[]::new));
     }
 
-    /** Returns the lines of a trace without the schedule's header. */
-    static List<String> lines(String trace) {
-        return trace.lines().dropWhile(line -> !line.isEmpty()).skip(1).toList();
-    }
-
-    /** Returns a failure in three parts: the problem, the explanation, and what to do. */
-    AssertionError failure(List<String> what, List<String> how, List<String> next) {
-        List<String> lines = new ArrayList<>(what);
-        lines.add("");
-        lines.addAll(folded(how));
-        lines.add("");
-        lines.addAll(next);
-        AssertionError error = new AssertionError(String.join(System.lineSeparator(), lines));
-        error.setStackTrace(stack);
-        return error;
+    /**
+     * Ends a test case with its result. Prints the notes of a case that passed.
+     *
+     * @param prefix the beginning of each message, which names the case
+     */
+    void announce(String prefix, CaseResult result) {
+        if (result.status() == CaseResult.Status.SKIPPED) {
+            throw new StaleScheduleException(prefix + result.text());
+        } else if (result.status() == CaseResult.Status.FAILED) {
+            AssertionError error = new AssertionError(prefix + result.text());
+            error.setStackTrace(stack);
+            throw error;
+        }
+        result.details().forEach(note -> NOTES.note(prefix + note));
     }
 
     /** Returns the error for a mistake in the scenario or the settings. Its stack trace shows only the user's code. */
@@ -69,24 +71,6 @@ public record Verdict(String testClass, String method, StackTraceElement[] stack
         error.setStackTrace(
                 Stream.concat(scenario, Stream.of(stack)).distinct().toArray(StackTraceElement[]::new));
         return error;
-    }
-
-    /** Returns the lines, without the middle if there are too many. */
-    private static List<String> folded(List<String> lines) {
-        if (lines.size() <= MAX_LINES) {
-            return lines;
-        }
-        List<String> shown = new ArrayList<>(lines.subList(0, HEAD));
-        shown.add("\u2026 " + Quantity.of(lines.size() - MAX_LINES, "line") + " omitted");
-        shown.addAll(lines.subList(lines.size() - (MAX_LINES - HEAD), lines.size()));
-        return shown;
-    }
-
-    /** Returns the failure of a target that did something uncontrolled. */
-    AssertionError rejected(UncontrolledBehavior uncontrolled, String where, Path schedule) {
-        return failure(List.of("rejected: " + uncontrolled.what(), "  " + where), uncontrolled.details(),
-                List.of("a thread that hangs cannot be stopped: it keeps running in this JVM until the tests"
-                                + " end", "replay it alone:", "  " + replay(schedule)));
     }
 
     /** Returns the command that replays a single schedule. */

@@ -1,0 +1,81 @@
+package dev.heddle.runner.check;
+
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.runner.UsageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of a test case, which JUnit and the Maven plugin only present. A mistake in the scenario or the settings
+ * is a {@link UsageException} instead.
+ *
+ * @param message one line, or empty if the case passed
+ * @param details the explanation and the next steps; if the case passed, the limits of what it checked
+ */
+public record CaseResult(Status status, String message, List<String> details) {
+    private static final int MAX_LINES = 200;
+    private static final int HEAD = 60;
+
+    /** The verdict on a case. A skipped case has neither passed nor failed. */
+    public enum Status {
+        PASSED,
+        FAILED,
+        SKIPPED
+    }
+
+    static CaseResult passed(List<String> notes) {
+        return new CaseResult(Status.PASSED, "", notes);
+    }
+
+    /** Returns a failure in three parts: the problem, the explanation, and what to do. */
+    static CaseResult failed(List<String> what, List<String> how, List<String> next) {
+        List<String> details = new ArrayList<>(what.subList(1, what.size()));
+        details.add("");
+        details.addAll(folded(how));
+        details.add("");
+        details.addAll(next);
+        return new CaseResult(Status.FAILED, what.get(0), details);
+    }
+
+    /**
+     * Returns the failure of a target that did something uncontrolled.
+     *
+     * @param replay the command that replays the execution
+     */
+    static CaseResult rejected(UncontrolledBehavior uncontrolled, String where, String replay) {
+        List<String> next = new ArrayList<>();
+        if (uncontrolled.hangs()) {
+            next.add("a thread that hangs cannot be stopped: it keeps running until its JVM ends");
+        }
+        next.addAll(replaying(replay));
+        return failed(List.of("rejected: " + uncontrolled.what(), "  " + where), uncontrolled.details(), next);
+    }
+
+    static List<String> replaying(String command) {
+        return List.of("replay it alone:", "  " + command);
+    }
+
+    /** Returns the lines of a trace without the schedule's header. */
+    static List<String> lines(String trace) {
+        return trace.lines().dropWhile(line -> !line.isEmpty()).skip(1).toList();
+    }
+
+    /** Returns the lines, without the middle if there are too many. */
+    private static List<String> folded(List<String> lines) {
+        if (lines.size() <= MAX_LINES) {
+            return lines;
+        }
+        List<String> shown = new ArrayList<>(lines.subList(0, HEAD));
+        shown.add("\u2026 " + Quantity.of(lines.size() - MAX_LINES, "line") + " omitted");
+        shown.addAll(lines.subList(lines.size() - (MAX_LINES - HEAD), lines.size()));
+        return shown;
+    }
+
+    /** Returns the message and the details. */
+    String text() {
+        return Stream.concat(Stream.of(message), details.stream()).collect(Collectors.joining(System.lineSeparator()));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.heddle.runner.check;
+
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Divergence;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.UsageException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Replays a schedule of the corpus as a test case, in which no invariant may break.
+ *
+ * <p>A schedule that records a violation was kept because of a bug. Once the bug is fixed, the actors often behave
+ * differently and a strict replay diverges. Then the schedule is replayed leniently, and if nothing breaks the case is
+ * skipped: it neither passed nor failed.
+ *
+ * @param command the command that replays only this schedule
+ */
+public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target, String command) {
+    private static final int MAX_PENDING = 5;
+
+    /**
+     * Replays the schedule and judges the result.
+     *
+     * @throws UsageException if the scenario or the schedule has a mistake
+     */
+    public CaseResult judge() {
+        Replay.Result strict = replay(false);
+        if (!(strict.outcome() instanceof Outcome.Diverged diverged)) {
+            return judged(strict, "");
+        }
+        Divergence divergence = diverged.divergence();
+        String where = "it diverges at event " + divergence.event();
+        String expected = "  expected: " + divergence.expected();
+        if (schedule.header().violation().isEmpty()) {
+            return CaseResult.failed(List.of("no longer replays: " + where), List.of(expected, pending(divergence)),
+                    List.of("if the new behavior is intended, record the schedule again or remove it: " + file));
+        }
+        Replay.Result lenient = replay(true);
+        CaseResult result = judged(lenient,
+                " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)");
+        return result.status() != CaseResult.Status.PASSED ? result : new CaseResult(CaseResult.Status.SKIPPED,
+                "shows no violation, but no longer replays exactly: " + where,
+                List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
+                        + " schedule again by fuzzing with the bug, or remove the file."));
+    }
+
+    private Replay.Result replay(boolean lenient) {
+        try {
+            return new Replay(schedule, lenient, 1, false).run(target.target(), target.invariants());
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
+    }
+
+    private CaseResult judged(Replay.Result result, String how) {
+        if (result.outcome() instanceof Outcome.Violated violated) {
+            return CaseResult.failed(
+                    List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
+                    CaseResult.lines(target.traceFormatter().of(result.executed(), violated.violation())),
+                    CaseResult.replaying(command));
+        } else if (result.outcome() instanceof Outcome.Rejected rejected) {
+            return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);
+        } else if (result.outcome() instanceof Outcome.Faulty faulty) {
+            throw new UsageException(faulty.error().getMessage(), faulty.error());
+        }
+        return CaseResult.passed(
+                result.undecided().stream().map(id -> id + " is undecided (a limit was reached)").toList());
+    }
+
+    private static String pending(Divergence divergence) {
+        List<String> shown = divergence.pending().stream().limit(MAX_PENDING).toList();
+        return "  pending: " + (shown.isEmpty() ? "nothing" : String.join(", ", shown));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.heddle.runner.check;
+
+import dev.heddle.harness.fuzz.CorpusPlace;
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.minimizer.Minimized;
+import dev.heddle.runner.FuzzResult;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.SavedFind;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/**
+ * Turns the result of a search into the result of a test case.
+ *
+ * @param corpus the folder in which the user keeps schedules
+ * @param keep true to copy a find into the corpus, false to tell the user how
+ * @param replay returns the command that replays a schedule
+ */
+public record SearchJudge(Path corpus, boolean keep, Function<Path, String> replay) {
+    private static final List<String> NOT_DETERMINISTIC = List.of(
+            "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
+                    + " deterministic.",
+            "Usual reasons: state in static fields, or iteration over a Set.of or HashSet. 'heddle audit' finds the"
+                    + " reason.");
+
+    /**
+     * Judges a search.
+     *
+     * @throws UsageException if the scenario has a mistake, or the search checked nothing
+     */
+    public CaseResult judge(FuzzResult result, ResolvedTarget target) {
+        if (result.exit() == ExitCode.USAGE) {
+            throw result.mistakes().get(0);
+        }
+        return result.primary().map(find -> failure(find, target)).orElseGet(() -> CaseResult.passed(result.reach()));
+    }
+
+    private CaseResult failure(SavedFind find, ResolvedTarget target) {
+        ScenarioName scenario = ScenarioName.parse(target.header().target());
+        long seed = target.header().seed();
+        String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario.simpleName(),
+                find.find().execution(), seed);
+        if (find.uncontrolled() != null) {
+            return CaseResult.rejected(find.uncontrolled(), origin, replay.apply(find.schedule()));
+        }
+        Violation violation = find.shortestViolation();
+        List<String> what = new ArrayList<>(List.of(violation.headline(), "  " + origin));
+        violation.advice().lines().forEach(advice -> what.add("  " + advice));
+        if (find.schedule() == null) {
+            return CaseResult.failed(what, explanation(find, target),
+                    List.of("the schedule could not be saved; it was printed to standard error instead"));
+        } else if (!find.replayable()) {
+            String output = find.verification().output();
+            return CaseResult.failed(what,
+                    output.isEmpty() ? NOT_DETERMINISTIC : List.of("The replay of this find failed: " + output),
+                    List.of("the schedule: " + find.schedule()));
+        }
+        what.add("  " + length(find));
+        return CaseResult.failed(what, explanation(find, target),
+                nextSteps(find.shortest(), CorpusPlace.name(scenario.type(), violation.invariant(), seed)));
+    }
+
+    private static String length(SavedFind find) {
+        if (find.shortened()) {
+            Minimized minimized = find.minimized().minimized();
+            return "minimized to " + minimized.execution().schedule().length() + ": from "
+                    + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "");
+        }
+        boolean refused = find.minimized() != null && find.minimized().refusal() != null;
+        return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
+    }
+
+    private static List<String> explanation(SavedFind find, ResolvedTarget target) {
+        Schedule shortest =
+                find.shortened() ? find.minimized().minimized().execution().schedule() : find.find().schedule();
+        return CaseResult.lines(target.traceFormatter().of(shortest, find.shortestViolation()));
+    }
+
+    /** Returns the instructions for keeping a schedule and for replaying it. */
+    private List<String> nextSteps(Path file, String name) {
+        List<String> lines = new ArrayList<>();
+        try {
+            lines.addAll(keeping(file, CorpusPlace.of(corpus, name, Files.readString(file))));
+        } catch (IOException e) {
+            lines.add("cannot use the corpus " + corpus + ": " + FileErrors.words(e));
+        }
+        lines.addAll(CaseResult.replaying(replay.apply(file)));
+        return lines;
+    }
+
+    /** Copies a schedule into the corpus, or returns the command that does. Neither replaces an existing file. */
+    private List<String> keeping(Path file, CorpusPlace place) throws IOException {
+        if (place.kept()) {
+            return List.of("it is in the corpus already: " + place.file());
+        } else if (keep) {
+            Files.createDirectories(corpus);
+            Files.copy(file, place.file());
+            return List.of("kept as " + place.file() + ": commit it, so that each build replays it first");
+        }
+        String folder = Files.isDirectory(corpus) ? "" : "mkdir -p " + corpus + " && ";
+        return List.of("keep it, so that each build replays it first:",
+                "  " + folder + "cp -i " + file + " " + place.file());
+    }
+}
