@@ -5,6 +5,7 @@ import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -18,6 +19,7 @@ import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,7 +78,8 @@ final class AuditCommand extends Subcommand {
             }
             output().heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
             Audit audit = new Audit(plan, environment().freshJvm(), childArguments());
-            return report(audit.run(HangGuard.open(opened::another)), header);
+            IntFunction<Target> targets = HangGuard.open(opened::anotherOfAnySize);
+            return report(audit.run(() -> targets.apply(header.nodes())), header);
         }
     }
 

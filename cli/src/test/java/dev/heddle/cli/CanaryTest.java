@@ -33,6 +33,8 @@ class CanaryTest {
         "SetOfOrder, iteration over a collection",
         "EnumHashSetOrder, iteration over a collection",
         "ReflectiveClock, a clock that is not under control",
+        "LocalDigits, the default locale",
+        "LocalHour, the default time zone",
         "StaticState, state that outlives an execution"
     })
     void theAuditFailsAndNamesTheSuspect(String canary, String suspect) {
@@ -41,6 +43,15 @@ class CanaryTest {
         String told = run.out() + run.err();
         assertTrue(told.contains("deliver"), told);
         assertTrue(told.contains(suspect), told);
+    }
+
+    @Test
+    void theAuditNamesTheLocaleIfTheScenarioFailsInAnother() {
+        CliRun run = heddle("audit", "LocalAddress", "--executions", "2", "--seed", "1");
+
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertTrue(run.out().contains("the host"), run.out());
+        assertTrue(run.out().contains("suspects:\n    the default locale"), run.out());
     }
 
     @ParameterizedTest

@@ -6,7 +6,16 @@ import java.util.List;
 import java.util.Set;
 
 /** Guesses the cause of a difference between two recorded lines. */
-final class Suspects {
+public final class Suspects {
+    /** The suspect if the locale changes a recording. */
+    public static final String LOCALE =
+            "the default locale: digits from String.format, or letters from toLowerCase and toUpperCase"
+                    + " (pass Locale.ROOT)";
+
+    /** The suspect if the time zone changes a recording. */
+    public static final String ZONE =
+            "the default time zone: a local date or time that is computed without a zone (pass ZoneOffset.UTC)";
+
     static final String ORDER =
             "iteration over a collection whose order is not fixed: Set.of, Map.of, a HashMap or HashSet of enums or of"
                     + " objects without a hashCode of their own (use a List, LinkedHashMap, EnumSet or a sorted set)";
@@ -27,11 +36,14 @@ final class Suspects {
 
     static List<String> of(String first, String second, List<String> afterFirst, List<String> afterSecond) {
         if (first == null || second == null) {
-            return List.of(STATIC, ORDER);
+            return List.of(STATIC, ORDER, LOCALE);
         }
         String a = differing(first, second);
         String b = differing(second, first);
         Set<String> suspects = new LinkedHashSet<>();
+        if (isAscii(a) != isAscii(b)) {
+            suspects.add(LOCALE);
+        }
         if (afterSecond.contains(first) && afterFirst.contains(second) || permuted(a, b)) {
             suspects.add(ORDER);
         }
@@ -67,6 +79,10 @@ final class Suspects {
             to++;
         }
         return line.substring(from, to);
+    }
+
+    private static boolean isAscii(String text) {
+        return text.matches("\\p{ASCII}*");
     }
 
     private static boolean number(String text, int digits) {

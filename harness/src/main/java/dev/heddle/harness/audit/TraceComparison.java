@@ -23,7 +23,18 @@ public final class TraceComparison {
      * @param suspects likely causes, the likeliest first
      */
     public record Difference(
-            String execution, long line, List<String> context, String first, String second, List<String> suspects) {}
+            String execution, long line, List<String> context, String first, String second, List<String> suspects) {
+        /**
+         * Returns a copy with what is known beyond the recordings.
+         *
+         * @param error the error that ended the second recording, or null
+         * @param cause the suspect that an experiment has confirmed, or null
+         */
+        public Difference explained(String error, String cause) {
+            return new Difference(execution, line, context, first, second == null ? error : second,
+                    cause == null ? suspects : List.of(cause));
+        }
+    }
 
     /** The number of equal lines, and the first difference if there is one. */
     public record Verdict(long equalLines, Optional<Difference> difference) {}

@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -97,11 +98,11 @@ final class Fields {
 
     /** Returns true for a field that only its class can set, such as a hash that is computed on first use. */
     private static boolean mayBeCache(Field field) {
-        String name = field.getName();
-        Set<String> setters = Set.of("set" + name.toLowerCase(), name.toLowerCase(), name.toLowerCase() + "_$eq");
+        String name = field.getName().toLowerCase(Locale.ROOT);
+        Set<String> setters = Set.of("set" + name, name, name + "_$eq");
         return Modifier.isPrivate(field.getModifiers()) && !Modifier.isFinal(field.getModifiers())
-                && Stream.of(field.getDeclaringClass().getDeclaredMethods()).noneMatch(
-                        method -> method.getParameterCount() == 1 && setters.contains(method.getName().toLowerCase()));
+                && Stream.of(field.getDeclaringClass().getDeclaredMethods()).noneMatch(method ->
+                        method.getParameterCount() == 1 && setters.contains(method.getName().toLowerCase(Locale.ROOT)));
     }
 
     static boolean areFinal(Class<?> type) {

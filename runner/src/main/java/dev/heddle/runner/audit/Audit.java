@@ -1,17 +1,24 @@
 package dev.heddle.runner.audit;
 
+import dev.heddle.harness.audit.Suspects;
 import dev.heddle.harness.audit.TraceComparison;
 import dev.heddle.harness.audit.TraceComparison.Difference;
+import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.TimeZone;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,15 +42,13 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
      */
     private static final List<Other> OTHERS = List.of(
             new Other("a JVM with random hash codes, the other order of Set.of, in Turkish, at UTC+14",
-                    List.of("-XX:hashCode=0", "-Duser.language=tr", "-Duser.country=TR",
-                            "-Duser.timezone=Pacific/Kiritimati"), true),
+                    List.of("-XX:hashCode=0"), Region.of("tr-TR", "Pacific/Kiritimati"), true),
             new Other("a JVM with equal hash codes, compiled lightly, in Arabic, at UTC-12",
-                    List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1", "-Duser.language=ar", "-Duser.country=EG",
-                            "-Duser.timezone=Etc/GMT+12"), false),
+                    List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1"), Region.of("ar-EG", "Etc/GMT+12"), false),
             new Other("a JVM with addresses as hash codes",
-                    List.of("-XX:hashCode=1", "-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC"), true));
+                    List.of("-XX:hashCode=1"), Region.of("en-US", "UTC"), true));
 
-    private record Other(String description, List<String> flags, boolean otherOrder) {}
+    private record Other(String description, List<String> flags, Region region, boolean otherOrder) {}
 
     /**
      * The result of an audit.
@@ -58,13 +63,13 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     /**
      * Records and compares. Deletes all temporary files.
      *
-     * @param target used for the first two recordings, to expose static state
+     * @param targets creates targets that share their classes, so that the recordings in this JVM expose static state
      */
-    public Verdict run(Target target) throws Exception {
+    public Verdict run(Callable<Target> targets) throws Exception {
         Path folder = jvm.folders().create("heddle-audit-");
         ExecutorService two = Executors.newFixedThreadPool(2);
         try {
-            return run(target, folder, two);
+            return run(targets, folder, two);
         } finally {
             two.shutdownNow();
             jvm.killAll();
@@ -72,7 +77,8 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         }
     }
 
-    private Verdict run(Target target, Path folder, ExecutorService pool) throws Exception {
+    private Verdict run(Callable<Target> targets, Path folder, ExecutorService pool) throws Exception {
+        Target target = HangGuard.open(targets);
         Path first = folder.resolve("first");
         AuditPlan.Recorded recorded = plan.record(target, false, first);
         if (recorded.failure() != null) {
@@ -83,45 +89,78 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         if (again.exit() == ExitCode.REJECTED) {
             return new Verdict(again.exit(), "in " + FRESH + ": " + again.message(), recorded.steps(), List.of(), null);
         }
-        List<String> compared = new ArrayList<>();
-        Verdict verdict = compare(first, fresh, FRESH, recorded.steps(), compared);
+        List<String> compared = new ArrayList<>(List.of(FRESH));
+        Difference difference = difference(first, fresh);
         List<Future<FreshJvm.Result>> results = new ArrayList<>();
-        for (Other other : verdict == null ? OTHERS : List.<Other>of()) {
+        for (Other other : difference == null ? OTHERS : List.<Other>of()) {
             results.add(pool.submit(() -> recordedBy(other, file(other, folder))));
         }
-        for (int i = 0; i < results.size() && verdict == null; i++) {
+        for (int i = 0; i < results.size() && difference == null; i++) {
             Other other = OTHERS.get(i);
             FreshJvm.Result result = done(results.get(i));
+            if (result.exit() == ExitCode.REJECTED) {
+                return new Verdict(result.exit(), "in " + other.description() + ": " + result.text(), recorded.steps(),
+                        compared, null);
+            }
+            compared.add(other.description());
             // If the replay diverged, the comparison shows more than the exit code.
-            verdict = result.exit() == ExitCode.REJECTED
-                    ? new Verdict(result.exit(), "in " + other.description() + ": " + result.text(), recorded.steps(),
-                            compared, null)
-                    : compare(first, file(other, folder), other.description(), recorded.steps(), compared);
+            difference = difference(first, file(other, folder));
+            if (difference != null) {
+                difference = difference.explained(
+                        result.exit() == ExitCode.USAGE ? result.err().strip() : null,
+                        regionalCause(other.region(), targets, first));
+            }
         }
-        return verdict != null ? verdict : new Verdict(ExitCode.OK, null, recorded.steps(), compared, null);
+        return verdict(recorded.steps(), compared, difference);
+    }
+
+    private static Verdict verdict(long steps, List<String> compared, Difference difference) {
+        if (difference == null) {
+            return new Verdict(ExitCode.OK, null, steps, compared, null);
+        }
+        String message = "not the same in " + compared.get(compared.size() - 1) + ": "
+                + (difference.execution().isEmpty() ? "" : difference.execution() + ", ")
+                + "line " + difference.line() + " of the recording";
+        return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);
+    }
+
+    /**
+     * Returns the suspect if another region's locale or time zone alone changes the recording, otherwise null. The
+     * experiments run in this JVM, where a recording is already known to repeat.
+     */
+    private String regionalCause(Region other, Callable<Target> targets, Path first) throws Exception {
+        if (changesRecording(new Region(other.locale(), TimeZone.getDefault()), targets, first)) {
+            return Suspects.LOCALE;
+        }
+        return changesRecording(new Region(Locale.getDefault(), other.zone()), targets, first) ? Suspects.ZONE : null;
+    }
+
+    private boolean changesRecording(Region region, Callable<Target> targets, Path first) throws Exception {
+        Path file = first.resolveSibling("regional");
+        try {
+            region.run(() -> plan.record(HangGuard.open(targets), false, file));
+        } catch (UsageException | IllegalArgumentException | HookError failsInThisRegion) {
+            return true;
+        }
+        return difference(first, file) != null;
     }
 
     private static Path file(Other other, Path folder) {
         return folder.resolve("other-" + OTHERS.indexOf(other));
     }
 
-    private static Verdict compare(Path first, Path other, String description, long steps, List<String> compared)
-            throws IOException {
-        compared.add(description);
-        try (BufferedReader a = Files.newBufferedReader(first);
-                BufferedReader b = Files.newBufferedReader(other)) {
-            return TraceComparison.compare(a, b).difference()
-                    .map(d -> new Verdict(ExitCode.DIVERGED,
-                            "not the same in " + description + ": " + d.execution() + ", line " + d.line()
-                                    + " of the recording",
-                            steps, compared, d))
-                    .orElse(null);
+    /** Returns the first difference, or null. A JVM in which the scenario fails may have written no recording. */
+    private static Difference difference(Path first, Path other) throws IOException {
+        try (Reader a = Files.newBufferedReader(first);
+                Reader b = Files.exists(other) ? Files.newBufferedReader(other) : Reader.nullReader()) {
+            return TraceComparison.compare(a, b).difference().orElse(null);
         }
     }
 
     private FreshJvm.Result recordedBy(Other other, Path file) throws IOException {
         List<String> flags = new ArrayList<>(List.of("-XX:+UnlockExperimentalVMOptions"));
         flags.addAll(other.flags());
+        flags.addAll(other.region().flags());
         if (other.otherOrder()) {
             flags.add("-D" + PARENT_ORDER + "=" + order());
         }
@@ -129,7 +168,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         arguments.add("--record=" + file);
         for (int start = 0; start < MAX_STARTS; start++) {
             FreshJvm.Result result = jvm.run(flags, arguments);
-            if (List.of(ExitCode.OK, ExitCode.DIVERGED, ExitCode.REJECTED).contains(result.exit())) {
+            if (List.of(ExitCode.OK, ExitCode.USAGE, ExitCode.DIVERGED, ExitCode.REJECTED).contains(result.exit())) {
                 return result;
             } else if (result.exit() != SAME_ORDER) {
                 throw new IOException(

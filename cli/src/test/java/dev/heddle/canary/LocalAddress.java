@@ -1,0 +1,12 @@
+package dev.heddle.canary;
+
+import java.net.URI;
+import java.util.Objects;
+
+/** Cannot be created if the default locale has its own digits. */
+public final class LocalAddress extends Canary {
+    public LocalAddress() {
+        super(() -> "hello");
+        Objects.requireNonNull(URI.create(String.format("akka://127.0.0.%d", 1)).getHost(), "the host");
+    }
+}
