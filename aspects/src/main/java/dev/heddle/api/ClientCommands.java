@@ -4,13 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The commands that the clients of a scenario send. */
 final class ClientCommands {
     private final List<CommandSource> sources = new ArrayList<>();
-    private Function<Draws, ?> probe;
+    private BiFunction<Draws, Client, ?> probe;
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
 
@@ -33,7 +32,7 @@ final class ClientCommands {
     }
 
     /** Sets a command that a healthy system answers. */
-    void probe(Function<Draws, ?> command) {
+    void probe(BiFunction<Draws, Client, ?> command) {
         probe = command;
     }
 

@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -30,7 +30,7 @@ final class DrawnCommands implements Commands {
     static final Client NOBODY = new Client(Nobody$.MODULE$);
 
     private final List<CommandSource> commands;
-    private final Function<Draws, ?> probe;
+    private final BiFunction<Draws, Client, ?> probe;
     private final CommandText texts;
     /** The sources of sampled commands, by the text of the command without its numbers. */
     private final Map<String, Set<CommandSource>> sources = new HashMap<>();
@@ -38,7 +38,7 @@ final class DrawnCommands implements Commands {
     private record Sample(Object message, CommandSource source) {}
 
     /** @param probe makes a command that a healthy system answers; null if there is none */
-    DrawnCommands(List<CommandSource> commands, Function<Draws, ?> probe) {
+    DrawnCommands(List<CommandSource> commands, BiFunction<Draws, Client, ?> probe) {
         this.commands = List.copyOf(commands);
         this.probe = probe;
         List<Sample> samples = new ArrayList<>();
@@ -128,7 +128,7 @@ final class DrawnCommands implements Commands {
 
     @Override
     public String probe(int count) {
-        return probe == null ? null : route(probe.apply(new Draws(new Rng(count), count)), "");
+        return probe == null ? null : route(probe.apply(new Draws(new Rng(count), count), NOBODY), "");
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.invariants.linearizability.Linearizability;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -115,6 +116,14 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * @param command makes a command that a healthy system answers
      */
     public Scenario answersAgain(Duration within, Function<Draws, ?> command) {
+        return answersAgain(within, (rng, client) -> command.apply(rng));
+    }
+
+    /**
+     * Like {@link #answersAgain(Duration, Function)}, for a command that contains a reply address, as messages to typed
+     * actors do: {@code (rng, client) -> new Ping(client.typedRef())}.
+     */
+    public Scenario answersAgain(Duration within, BiFunction<Draws, Client, ?> command) {
         definition.commands.probe(command);
         return answersEachCommand(within);
     }

@@ -59,6 +59,18 @@ class DrawnCommandsTest {
         assertEquals("/items/first Add[item=1]", shop().probe(0));
     }
 
+    record Ping(akka.actor.typed.ActorRef<String> replyTo) {}
+
+    @Test
+    void aProbeMayContainATypedReplyAddress() {
+        Commands commands = Scenario.of(node("shop", n -> Props.empty()))
+                .clientsAsk((rng, client) -> new Ping(client.typedRef()))
+                .answersAgain(Duration.ofSeconds(1), (rng, client) -> new Ping(client.typedRef()))
+                .definition.commands();
+
+        assertEquals("Ping[replyTo=client]", commands.probe(0));
+    }
+
     @Test
     void aStringWithALeadingSlashIsNotAPath() {
         var chat = node("chat", n -> Props.empty());
