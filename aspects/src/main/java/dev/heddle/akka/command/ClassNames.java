@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The names of classes in commands. A simple name is used if it resolves to the right class. */
 final class ClassNames {
@@ -93,7 +94,9 @@ final class ClassNames {
     }
 
     private Class<?> search(String name) {
-        for (String prefix : name.indexOf('.') < 0 ? prefixes : Set.of("")) {
+        // A name without a dot may also be the full name of a class in the unnamed package.
+        Stream<String> enclosing = name.indexOf('.') < 0 ? prefixes.stream() : Stream.empty();
+        for (String prefix : Stream.concat(enclosing, Stream.of("")).distinct().toList()) {
             Class<?> type = load(prefix + name, loader);
             Class<?> object = type == null || isMirror(type) ? load(prefix + name + "$", loader) : null;
             if (type != null || object != null) {

@@ -39,8 +39,8 @@ import scala.Option;
 import scala.Some;
 import scala.Tuple2;
 import scala.collection.immutable.List$;
-import scala.collection.immutable.Map.Map1;
 import scala.collection.immutable.Map$;
+import scala.collection.immutable.Map.Map1;
 import scala.collection.immutable.Set$;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -206,5 +206,14 @@ class CommandTextTest {
         assertRefused("Shouted[word=\"a!\"] would be read as Shouted[word=\"a!!\"]; "
                 + "its class must store the arguments of its constructor unchanged", new Shouted("a"));
         assertRefused("Any contains itself; use a command without cycles", new Any(endless));
+    }
+
+    @Test
+    void aClassInTheUnnamedPackageIsFoundInsideACommandOfALibrary() throws ReflectiveOperationException {
+        var constructor = Class.forName("WithoutPackage").getDeclaredConstructor();
+        constructor.setAccessible(true);
+
+        assertEquals("Some(WithoutPackage[])",
+                new CommandText(List.of(Some.class)).write(new Some<>(constructor.newInstance())));
     }
 }

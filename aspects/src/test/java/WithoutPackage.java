@@ -1,0 +1,2 @@
+/** A command in the unnamed package. */
+record WithoutPackage() {}
