@@ -18,8 +18,8 @@ public aspect LogCalls {
 
     /** A supervisor reads the exception to log it. If that throws, the supervisor fails and hides the first failure. */
     @Advises(value = "akka.actor.SupervisorStrategy", method = "logFailure")
-    void around(Throwable cause) :
-            execution(void akka.actor.SupervisorStrategy.logFailure(..)) && args(*, *, cause, *) {
+    void around(Throwable cause) : execution(void akka.actor.SupervisorStrategy.logFailure(..))
+            && within(akka.actor.SupervisorStrategy) && args(*, *, cause, *) {
         proceed(UnreadableException.unlessReadable(cause));
     }
 
