@@ -126,15 +126,15 @@ class CampaignOfBrokenTargetTest {
         });
         CampaignOptions options = CampaignSetup.of(Bug.NONE, 10).with(target).jobs(2).options();
         Campaign campaign = campaign(() -> target, options, cpu);
-        // Workers are sampled before each tick, so a step that begins before one tick is seen by the next.
+        // A watchdog checks before each tick, and takes its first sample of a step in the second check that sees it.
         int[] ticks = {0, 0};
         CampaignResult result = campaign.run(() -> {
             if (!campaign.finds().isEmpty()) {
                 noticed.countDown();
-            } else if (hangs.getCount() == 0 && firstStepMayEnd.getCount() > 0 && ticks[0]++ == 1) {
+            } else if (hangs.getCount() == 0 && firstStepMayEnd.getCount() > 0 && ticks[0]++ == 2) {
                 cpu.set(Watchdog.LIMIT_NANOS / 2);
                 firstStepMayEnd.countDown();
-            } else if (secondStep.getCount() == 0 && ticks[1]++ == 1) {
+            } else if (secondStep.getCount() == 0 && ticks[1]++ == 2) {
                 cpu.set(Watchdog.LIMIT_NANOS);
             }
         });
