@@ -29,6 +29,7 @@ class ScheduleFormatTest {
             seed: -7
             bugs: raft-45 raft-46
             target-options: checkquorum prevote=on
+            timing: asynchronous
             invariants: election-safety log-matching
             check-every: 3
             violation: election-safety
