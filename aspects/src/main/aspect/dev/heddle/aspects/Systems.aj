@@ -100,6 +100,11 @@ public aspect Systems {
         SharedAdvice.afterBackgroundWork();
     }
 
+    @Advises(value = "akka.actor.typed.internal.ExtensionsImpl", method = "registerExtension")
+    after() returning : execution(* akka.actor.typed.internal.ExtensionsImpl.registerExtension(..)) {
+        SharedAdvice.afterBackgroundWork();
+    }
+
     /** Records actors that the application starts with {@code systemActorOf}, to tell them from Akka's own. */
     @Advises(value = "akka.actor.typed.internal.adapter.ActorSystemAdapter", method = "systemActorOf")
     after() returning (Object actor) : execution(* akka.actor.typed..ActorSystemAdapter.systemActorOf(..)) {

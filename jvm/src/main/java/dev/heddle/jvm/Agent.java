@@ -14,8 +14,8 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
-            ClockCalls.class, IdentityHashes.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class,
-            StaticCalls.class, ThreadCalls.class, WaitCalls.class));
+            ClockCalls.class, IdentityHashes.class, LoadingCalls.class, OutsideCalls.class, PoolCalls.class,
+            RandomCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
 
     private static Instrumentation jvm;
     private static volatile boolean installed;
@@ -68,12 +68,12 @@ public final class Agent {
     private static void loadWhatClassLoadingCalls() {
         IdentityHashes.beforeHashCode(new Object());
         IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
-        IdentityHashes.beforeLocking(new Object());
         Instructions.enterMonitor(new Object());
+        LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
         try {
-            for (Class<?> type : List.of(SimulatedThread.class, IntrinsicLocks.class, HashSequence.class)) {
+            for (Class<?> type : List.of(SimulatedThread.class, SimulatedJvm.class)) {
                 MethodHandles.lookup().ensureInitialized(type);
             }
         } catch (IllegalAccessException e) {

@@ -79,8 +79,12 @@ final class Carrier {
 
     /** Returns the log of the code that the calling thread runs, or null if it runs no code of a node. */
     static ApplicationLog log() {
-        SimulatedThread thread = SimulatedThread.current();
-        return thread == null ? null : thread.process.jvm.port.log();
+        Carrier carrier = current();
+        if (carrier != null && carrier.initializers > 0) {
+            // The initializer belongs to no execution, so its lines are dropped.
+            return new ApplicationLog();
+        }
+        return carrier == null || carrier.running == null ? null : carrier.jvm.port.log();
     }
 
     static synchronized Carrier add(Thread thread, SimulatedJvm home) {
