@@ -6,6 +6,7 @@ import akka.actor.ActorSelectionMessage;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
+import akka.actor.RootActorPath;
 import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.LoggingAdapter;
@@ -24,6 +25,7 @@ import akka.remote.artery.MessageDispatcher;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import akka.serialization.Serialization;
+import akka.serialization.Serialization$;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -74,8 +76,8 @@ public final class SimulatedTransport extends RemoteTransport {
         try {
             SerializedMessage serialized = MessageSerializer.serialize(system(), message);
             String receiver = recipient.path().toSerializationFormat();
-            String from = sender == null ? null : Serialization.serializedActorPath(sender);
-            wire.send(recipient.path().address(), content, message instanceof SystemMessage,
+            String from = sender == null ? null : pathWithAddress(sender);
+            wire.send(recipient.path(), content, message instanceof SystemMessage,
                     there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
         } catch (Exception e) {
             // Report the root cause: Akka's exception names only the wrapper, such as ShardingEnvelope.
@@ -85,6 +87,15 @@ public final class SimulatedTransport extends RemoteTransport {
             }
             wire.failed(cause);
         }
+    }
+
+    /**
+     * Returns the path under which other nodes reach an actor. Without the transport information, Akka leaves the
+     * address out if the actor has no cell, as the sender of an ask or a stage of a stream has none.
+     */
+    private String pathWithAddress(ActorRef actor) {
+        return Serialization$.MODULE$.withTransportInformation(
+                system(), () -> Serialization.serializedActorPath(actor));
     }
 
     /** Returns true for a death watch notification from a leaving node. The cluster reports those deaths itself. */
@@ -118,7 +129,8 @@ public final class SimulatedTransport extends RemoteTransport {
 
     /** Tells another node that this one has quarantined it. */
     private void refuse(SimulatedTransport other) {
-        wire.send(other.wire.address(), "Quarantined", false, there -> there.quarantinedBy(self()));
+        wire.send(RootActorPath.apply(other.wire.address(), "/"), "Quarantined", false,
+                there -> there.quarantinedBy(self()));
     }
 
     private void quarantinedBy(UniqueAddress other) {

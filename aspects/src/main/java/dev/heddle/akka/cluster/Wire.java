@@ -1,5 +1,6 @@
 package dev.heddle.akka.cluster;
 
+import akka.actor.ActorPath;
 import akka.actor.Address;
 import akka.remote.WireFormats.SerializedMessage;
 import java.util.Map;
@@ -20,7 +21,7 @@ public interface Wire {
      * @param lossless true if the network must deliver it, unless the receiver crashes
      * @param arrives called with the receiver's transport when it arrives
      */
-    void send(Address to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives);
+    void send(ActorPath to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives);
 
     /** Returns the entries of a durable store of this node. They survive crashes. */
     Map<String, SerializedMessage> durableData(String store);

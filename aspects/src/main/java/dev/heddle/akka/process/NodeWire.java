@@ -1,14 +1,15 @@
 package dev.heddle.akka.process;
 
+import akka.actor.ActorPath;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.WireFormats.SerializedMessage;
-import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.cluster.SimulatedTransport;
 import dev.heddle.akka.cluster.Wire;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
 import dev.heddle.jvm.SimulatedProcess;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 final class NodeWire implements Wire {
     /** The time after which Artery tries again to reach a node that was not listening. */
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final String USER = "/user";
 
     private final Machine machine;
     private final SimulatedProcess process;
@@ -31,6 +33,7 @@ final class NodeWire implements Wire {
     private final Function<Node, NodeWire> peers;
     /** The messages that have arrived while the process was starting. Artery keeps them at their senders. */
     private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
+    private final InboundLanes lanes;
     private SimulatedTransport transport;
     private boolean listening;
 
@@ -40,6 +43,7 @@ final class NodeWire implements Wire {
         this.process = process;
         this.texts = texts;
         this.peers = peers;
+        lanes = new InboundLanes(process);
     }
 
     /** Creates the transport. Called while the actor system starts. */
@@ -88,18 +92,31 @@ final class NodeWire implements Wire {
     }
 
     @Override
-    public void send(Address to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives) {
-        NodeWire receiver = peer(to);
+    public void send(ActorPath to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives) {
+        NodeWire receiver = peer(to.address());
         if (receiver != null) {
-            RemoteMessage.Content content = new RemoteMessage.Content(message, texts, lossless);
-            process.jvm().port().send(new RemoteMessage(machine.node.endpoint(), receiver.machine.node.endpoint(),
-                    content, arrived -> receiver.receive(arrives, arrived)));
+            Endpoint lane = lossless ? null : receiver.laneOf(to);
+            Message sent = new RemoteMessage(machine.node.endpoint(), receiver.machine.node.endpoint(),
+                    new RemoteMessage.Content(message, texts, lossless),
+                    arrived -> receiver.receive(arrives, lane, arrived));
+            if (lane != null) {
+                receiver.lanes.expect(sent);
+            }
+            process.jvm().port().send(sent);
         }
     }
 
-    private void receive(Consumer<SimulatedTransport> arrives, Message arrived) {
+    /** Returns the actor at a path if it is one of the application, otherwise null. */
+    private Endpoint laneOf(ActorPath recipient) {
+        String path = recipient.toStringWithoutAddress();
+        return (path + "/").startsWith(USER + "/")
+                ? process.jvm().port().endpoint(machine.node, machine.node.name() + path.substring(USER.length()))
+                : null;
+    }
+
+    private void receive(Consumer<SimulatedTransport> arrives, Endpoint lane, Message arrived) {
         if (listening) {
-            process.run(arrived.to(), () -> Activity.passOn(arrived, () -> arrives.accept(transport)));
+            lanes.arrive(lane, arrived, () -> arrives.accept(transport));
         } else {
             early.add(arrives);
         }
