@@ -16,6 +16,11 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-runner</artifactId>
     </dependency>
+    <!-- Hazelcast logs through it. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- Built before this module, whose jar lies beside heddle.jar. -->
     <dependency>
       <groupId>dev.heddle</groupId>
