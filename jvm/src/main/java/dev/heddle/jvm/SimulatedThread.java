@@ -274,20 +274,25 @@ public final class SimulatedThread {
 
     private void suspend() {
         SimulatedJvm jvm = process.jvm;
-        handled = jvm.port.handled();
-        suspensions++;
-        interrupted = Thread.interrupted();
-        jvm.locks.suspended(this);
-        jvm.suspended.add(this);
-        replaced = pool != null && state != State.PREEMPTED && pool.kind().compensates() && Frames.isManaged();
-        if (replaced) {
-            pool.release();
-        }
-        jvm.deadlocks.check(this);
-        carrier.outside(() -> {
+        // The thread leaves the simulation first, so that the locks which the JDK takes from here on do not count.
+        carrier.jvm = null;
+        carrier.running = null;
+        try {
+            handled = jvm.port.handled();
+            suspensions++;
+            interrupted = Thread.interrupted();
+            jvm.locks.suspended(this);
+            jvm.suspended.add(this);
+            replaced = pool != null && state != State.PREEMPTED && pool.kind().compensates() && Frames.isManaged();
+            if (replaced) {
+                pool.release();
+            }
+            jvm.deadlocks.check(this);
             jvm.world.threads().suspend(real);
-            return null;
-        });
+        } finally {
+            carrier.jvm = jvm;
+            carrier.running = this;
+        }
         if (replaced) {
             pool.reclaim();
         }
