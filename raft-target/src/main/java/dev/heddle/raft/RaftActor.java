@@ -4,6 +4,7 @@ import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
 import akka.actor.Props;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 
 /**
@@ -17,7 +18,7 @@ import java.util.Random;
  */
 public final class RaftActor extends AbstractActorWithTimers {
 
-    private static final RaftTimer[] TIMERS = RaftTimer.values();
+    private static final List<RaftTimer> TIMERS = List.of(RaftTimer.values());
 
     private final RaftConfig config;
     private final Raft raft;
