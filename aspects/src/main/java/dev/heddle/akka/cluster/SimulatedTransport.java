@@ -24,6 +24,7 @@ import akka.remote.artery.MessageDispatcher;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import akka.serialization.Serialization;
+import akka.serialization.Serialization$;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class SimulatedTransport extends RemoteTransport {
         try {
             SerializedMessage serialized = MessageSerializer.serialize(system(), message);
             String receiver = recipient.path().toSerializationFormat();
-            String from = sender == null ? null : Serialization.serializedActorPath(sender);
+            String from = sender == null ? null : pathWithAddress(sender);
             wire.send(to, content, message instanceof SystemMessage,
                     there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
         } catch (Exception e) {
@@ -85,6 +86,15 @@ public final class SimulatedTransport extends RemoteTransport {
             }
             wire.failed(cause);
         }
+    }
+
+    /**
+     * Returns the path under which other nodes reach an actor. Without the transport information, Akka leaves the
+     * address out if the actor has no cell, as the sender of an ask or a stage of a stream has none.
+     */
+    private String pathWithAddress(ActorRef actor) {
+        return Serialization$.MODULE$.withTransportInformation(
+                system(), () -> Serialization.serializedActorPath(actor));
     }
 
     /** Returns true for a death watch notification from a leaving node. The cluster reports those deaths itself. */
