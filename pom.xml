@@ -47,6 +47,7 @@
     <module>join</module>
     <module>maven-plugin</module>
     <module>benchmarks</module>
+    <module>conformance</module>
   </modules>
 
   <properties>

@@ -1,0 +1,147 @@
+package dev.heddle.conformance;
+
+import dev.heddle.harness.fuzz.Campaign;
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.ExecutionQueue;
+import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.Choices;
+import dev.heddle.runner.ScenarioSource;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Runs programs in Heddle, with the executions that {@code heddle fuzz --seed 1} would run. */
+final class HeddleRunner implements AutoCloseable {
+    private static final long SEED = 1;
+    /** The number of executions after which the search for the remaining outcomes of a program ends. */
+    private static final int MAX_EXECUTIONS = 500;
+
+    private final ActorLibrary library;
+    private final String scenario;
+    private final ScenarioSource source;
+    private final RecordedCounts observed;
+    private final int minExecutions;
+
+    /** @param minExecutions the least number of executions of each program; 0 for the default */
+    HeddleRunner(ActorLibrary library, int minExecutions) {
+        this.library = library;
+        this.minExecutions = minExecutions;
+        scenario = library.packageName() + ".SimulatedRun";
+        source = new ScenarioSource(scenario, TargetClassPath.parseClassPath(library.classPath()));
+        observed = new RecordedCounts(library);
+    }
+
+    /**
+     * Runs a program many times, and requires the outcomes that were observed on the real runtime. Violations,
+     * rejections and errors of Heddle count as forbidden outcomes.
+     *
+     * @param inActor true to start the program from an actor of {@code Scenario.of}, false to start it from the main
+     *     method of {@code Scenario.processes}
+     */
+    Judgement judge(ProgramMethod program, boolean inActor) {
+        Judgement judgement = new Judgement(program, new OutcomeCounts(), observed.of(program).outcomes());
+        Header header = Header.of(scenario, program.declaration().nodes(), SEED)
+                .withTargetOptions(new TreeMap<>(Map.of("program", program.name(), "start", start(inActor))));
+        try {
+            CampaignOptions options = options(header, program);
+            Executions executions = new Executions(judgement, minExecutions(program));
+            new Campaign(() -> source.factory().create(header), options, executions).run(() -> {});
+        } catch (RuntimeException e) {
+            judgement.counts().add("error: " + (e.getCause() == null ? e : e.getCause()), 1);
+        }
+        return judgement;
+    }
+
+    /** Returns the command that finds, minimizes and explains a forbidden outcome of a program. */
+    String command(ProgramMethod program, boolean inActor) {
+        return "./heddle fuzz " + scenario + " --seed " + SEED + " --classpath '" + library.classPath()
+                + "' --target-option program=" + program.name() + " --target-option start=" + start(inActor)
+                + (program.declaration().throwsOnPurpose() ? " --invariant " + ReportedOutcome.ALLOWED : "");
+    }
+
+    private static String start(boolean inActor) {
+        return inActor ? "actor" : "main";
+    }
+
+    /** Returns few executions for a pattern, which works or does not, and more for a claim about all orders. */
+    private int minExecutions(ProgramMethod program) {
+        if (minExecutions > 0) {
+            return minExecutions;
+        }
+        boolean cluster = program.declaration().nodes() > 1;
+        if (program.group().equals("patterns")) {
+            return cluster ? 2 : 3;
+        }
+        return cluster ? 10 : 20;
+    }
+
+    private CampaignOptions options(Header untimed, ProgramMethod program) {
+        Target target = source.factory().create(untimed);
+        Header header = untimed.withTiming(target.preferences().timing());
+        Set<String> invariants = new HashSet<>(target.invariants().stream().map(Invariant::id).toList());
+        invariants.remove(ReportedOutcome.ALLOWED);
+        invariants.add(ReportedOutcome.NONE_YET);
+        if (program.declaration().throwsOnPurpose()) {
+            invariants.remove("no-uncaught-exception");
+        }
+        FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
+                target.faults(), target.preferences().weights());
+        RunOptions run = RunOptions.of(header).withMaxDeliveries(target.preferences().maxDeliveries());
+        return new CampaignOptions(header, invariants, run, Choices.strategy("", header.timing()), settings,
+                Long.MAX_VALUE, Long.MAX_VALUE, 1, true);
+    }
+
+    @Override
+    public void close() {
+        source.close();
+    }
+
+    /** Counts the outcome of each execution, and hands out executions until the program is judged. */
+    private static final class Executions implements ExecutionQueue {
+        private final Judgement judgement;
+        private final OutcomeCounts counts;
+        private final int least;
+        private int started;
+        private volatile boolean stopped;
+
+        Executions(Judgement judgement, int least) {
+            this.judgement = judgement;
+            this.least = least;
+            counts = judgement.counts();
+        }
+
+        @Override
+        public long next() {
+            if (counts.total() < started) {
+                counts.add("the execution ended before the program", 1);
+            }
+            boolean searching = counts.forbiddenBy(judgement.program()).isEmpty()
+                    && !counts.missing(judgement.required()).isEmpty() && started < MAX_EXECUTIONS;
+            return !stopped && (started < least || searching) ? started++ : -1;
+        }
+
+        @Override
+        public void found(Find find, boolean last) {
+            stopped |= last;
+            if (find.outcome() instanceof Outcome.Violated violated) {
+                boolean reported = violated.violation().invariant().equals(ReportedOutcome.NONE_YET);
+                counts.add(reported ? violated.violation().detail() : violated.violation().headline(), 1);
+            } else {
+                counts.add((find.outcome() instanceof Outcome.Rejected ? "rejected: " : "error: ") + find.shape(), 1);
+            }
+        }
+
+        @Override
+        public void stop() {
+            stopped = true;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.heddle.conformance;
+
+import static dev.heddle.conformance.ActorLibrary.AKKA;
+import static dev.heddle.conformance.ActorLibrary.PEKKO;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Heddle reaches every outcome that the real runtime has shown, and none that the real runtime forbids. */
+class ConformanceTest {
+    private static final HeddleRunner ON_AKKA = new HeddleRunner(AKKA, 0);
+    private static final HeddleRunner ON_PEKKO = new HeddleRunner(PEKKO, 0);
+
+    @TestFactory
+    Stream<DynamicTest> akkaFromMainMethod() {
+        return AKKA.programs("").stream().map(program -> test(ON_AKKA, program, false));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> akkaFromActor() {
+        return AKKA.programs("").stream().filter(ProgramMethod::runsInActor)
+                .map(program -> test(ON_AKKA, program, true));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> pekkoPatterns() {
+        return PEKKO.programs("patterns.").stream().map(program -> test(ON_PEKKO, program, false));
+    }
+
+    private static DynamicTest test(HeddleRunner runner, ProgramMethod program, boolean inActor) {
+        return dynamicTest(program.name(), () -> {
+            Judgement judgement = runner.judge(program, inActor);
+            assertTrue(judgement.ok(), () -> judgement + "\nrepeat it with\n  conformance/run heddle " + program.name()
+                    + (runner == ON_PEKKO ? " --pekko" : "") + (inActor ? " --in-actor" : "") + "\n");
+        });
+    }
+
+    @AfterAll
+    static void close() {
+        ON_AKKA.close();
+        ON_PEKKO.close();
+    }
+}
