@@ -48,6 +48,7 @@
     <module>maven-plugin</module>
     <module>benchmarks</module>
     <module>conformance</module>
+    <module>examples/cluster-defects</module>
   </modules>
 
   <properties>

@@ -1,0 +1,110 @@
+package defects;
+
+import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.MemberStatus;
+
+/** The nodes n1, n2, … of a cluster in this JVM. They talk over Artery's TCP transport on the ports 25521, 25522, … */
+final class LoopbackCluster {
+    /** True to run the control experiment, in which the defect does not show. */
+    static final boolean CONTROL = Boolean.getBoolean("control");
+
+    private static final String NAME = "cluster";
+    private static final int BASE_PORT = 25520;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final long START_NANOS = System.nanoTime();
+
+    private final Map<Integer, ActorSystem> nodes = new ConcurrentHashMap<>();
+    private final String config;
+    private final Consumer<ActorSystem> application;
+
+    /**
+     * @param config settings that override application.conf
+     * @param application starts the actors of a node
+     */
+    LoopbackCluster(String config, Consumer<ActorSystem> application) {
+        this.config = config;
+        this.application = application;
+    }
+
+    static Address address(int node) {
+        return new Address("pekko", NAME, "127.0.0.1", BASE_PORT + node);
+    }
+
+    /** Returns a name such as {@code n1}. */
+    static String name(ActorSystem system) {
+        return "n" + ((Integer) Cluster.get(system).selfAddress().port().get() - BASE_PORT);
+    }
+
+    ActorSystem node(int node) {
+        return nodes.get(node);
+    }
+
+    /** Starts a node, lets it join another node or itself, and waits until it is up. */
+    void start(int node, int seed) throws Exception {
+        ActorSystem system = ActorSystem.create(NAME, ConfigFactory.parseString(config)
+                .withFallback(ConfigFactory.parseString("pekko.remote.artery.canonical.port = " + (BASE_PORT + node)))
+                .withFallback(ConfigFactory.load()));
+        nodes.put(node, system);
+        system.registerOnTermination(() -> note("n" + node + " has ended"));
+        application.accept(system);
+        Cluster.get(system).join(address(seed));
+        await(() -> Cluster.get(system).selfMember().status() == MemberStatus.up());
+        note("n" + node + " is up");
+    }
+
+    /** Starts the nodes in their order, so that n1 is the oldest, and gives them time to learn about each other. */
+    void form(int size) throws Exception {
+        for (int node = 1; node <= size; node++) {
+            start(node, 1);
+        }
+        Thread.sleep(8_000);
+    }
+
+    /** Returns the number of members that a node sees as up. */
+    long membersUp(int node) {
+        return StreamSupport.stream(Cluster.get(node(node)).state().getMembers().spliterator(), false)
+                .filter(member -> member.status() == MemberStatus.up()).count();
+    }
+
+    boolean hasEnded(int node) {
+        return node(node).whenTerminated().isCompleted();
+    }
+
+    static void await(BooleanSupplier condition) throws Exception {
+        long begin = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+                throw new TimeoutException("the cluster did not get ready; see target/pekko.log");
+            }
+            Thread.sleep(100);
+        }
+    }
+
+    static void note(String event) {
+        System.out.printf("%5.1f s  %s%n", (System.nanoTime() - START_NANOS) / 1e9, event);
+    }
+
+    /** An experiment that returns true if the defect showed. */
+    interface Experiment {
+        boolean run() throws Exception;
+    }
+
+    /** Runs an experiment and prints its result. The caller must end the JVM, because nodes are still running. */
+    static void report(String defect, Experiment experiment) {
+        try {
+            System.out.println(experiment.run() ? "DEFECT: " + defect : "the defect did not show");
+        } catch (Exception e) {
+            e.printStackTrace();
+        }
+    }
+}
