@@ -51,6 +51,8 @@
     <module>join</module>
     <module>maven-plugin</module>
     <module>benchmarks</module>
+    <module>conformance</module>
+    <module>examples/cluster-defects</module>
   </modules>
 
   <properties>
