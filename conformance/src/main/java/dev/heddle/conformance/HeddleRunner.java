@@ -94,7 +94,7 @@ final class HeddleRunner implements AutoCloseable {
         }
         FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
                 target.faults(), target.preferences().weights());
-        RunOptions run = RunOptions.of(header).withMaxDeliveries(target.preferences().maxDeliveries());
+        RunOptions run = RunOptions.of(header).withLimits(target.preferences().limits());
         return new CampaignOptions(header, invariants, run, Choices.strategy("", header.timing()), settings,
                 Long.MAX_VALUE, Long.MAX_VALUE, 1, true);
     }

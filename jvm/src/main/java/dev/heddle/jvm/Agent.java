@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.schedule.BareHashes;
 import dev.heddle.harness.world.ApplicationLog;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.JdkRewriter;
@@ -48,6 +49,7 @@ public final class Agent {
         loadWhatClassLoadingCalls();
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
+        BareHashes.readBy(IdentityHashes::existing);
         installed = true;
     }
 

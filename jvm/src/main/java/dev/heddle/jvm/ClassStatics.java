@@ -71,6 +71,11 @@ final class ClassStatics {
         }
     }
 
+    /** Returns true if the initializer has run and left only constants. */
+    boolean isConstant() {
+        return constant;
+    }
+
     /** Makes the fields show the values of the calling thread's process. */
     void use() {
         if (parent != null) {

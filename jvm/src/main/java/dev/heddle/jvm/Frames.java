@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Questions about the stack of a thread. */
 final class Frames {
-    private static final StackWalker WALKER = StackWalker.getInstance();
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     /** Classes of the JDK that call the application while they hold a lock that the simulation does not know. */
     private static final List<String> LOCKING = List.of("java.io.", "java.lang.ClassLoader", "java.lang.StringBuffer",
             "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector", "java.util.logging.");
@@ -41,12 +41,12 @@ final class Frames {
     /** Returns false if another thread could get stuck on a lock that the calling thread holds. */
     static boolean canBePreempted(SimulatedThread thread) {
         return SimulatedJvm.outside(() -> thread.locked.stream()
-                .noneMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass().getName()))
-                && WALKER.walk(frames -> frames.noneMatch(frame -> isLocking(frame.getClassName())
-                        || frame.getMethodName().equals("<clinit>"))));
+                .noneMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass()))
+                && WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                        .noneMatch(Frames::isLocking)));
     }
 
-    private static boolean isLocking(String className) {
-        return LOCKING.stream().anyMatch(className::startsWith);
+    private static boolean isLocking(Class<?> type) {
+        return type.getModule().isNamed() && LOCKING.stream().anyMatch(type.getName()::startsWith);
     }
 }

@@ -89,6 +89,11 @@ public final class IdentityHashes {
         assign(type, Mix64.mix(type.getName().hashCode()));
     }
 
+    /** Returns the identity hash of an object, or 0 if it has none yet. */
+    static int existing(Object object) {
+        return lacksHash(object) ? 0 : System.identityHashCode(object);
+    }
+
     private static boolean lacksHash(Object object) {
         return object != null && lacksHash(Memory.UNSAFE.getLong(object, HEADER));
     }

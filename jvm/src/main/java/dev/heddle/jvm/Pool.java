@@ -64,10 +64,13 @@ public final class Pool implements Executor {
         return taken < kind.size();
     }
 
-    public void add(Job job) {
+    /** @param first true if the job is about to give back a thread, and takes that thread again */
+    public void add(Job job, boolean first) {
         job.pool = this;
         if (hasFreeThread()) {
             offer(job);
+        } else if (first) {
+            waiting.addFirst(job);
         } else {
             waiting.add(job);
             process.jvm.deadlocks.suspect(this);
@@ -111,7 +114,7 @@ public final class Pool implements Executor {
                 }
                 task.run();
             }
-        });
+        }, false);
     }
 
     private void offer(Job job) {

@@ -56,11 +56,13 @@ public final class PoolCalls {
         }
     }
 
+    /** A task's future is complete before its thread is ready for the next task. Others may notice the gap. */
     @Intercept.BeforeBody("java.util.concurrent.ThreadPoolExecutor.getTask")
     public static void beforeGetTask() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
             thread.feedsExecutor = false;
+            Instructions.operation(true, "ThreadPoolExecutor.getTask");
         }
     }
 

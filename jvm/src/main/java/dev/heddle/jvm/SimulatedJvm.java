@@ -70,6 +70,14 @@ public final class SimulatedJvm {
         return carrier == null ? code.get() : carrier.jvm.observe(code);
     }
 
+    /** Returns true if the static fields of a class never change, so that several simulations can use it at once. */
+    public static boolean hasOnlyConstants(Class<?> type) {
+        return define(new StaticState(), type.getClassLoader(), () -> {
+            ClassStatics.of(type).use();
+            return ClassStatics.of(type).isConstant();
+        });
+    }
+
     public Port port() {
         return port;
     }

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Log {
 
     private static final int FIRST_CAPACITY = 8;
-    private static final Log EMPTY = new Log(null, new Slots(new Entry[0], 0), 0, null);
 
     private final Snapshot snapshot;
     private final long baseIndex;
@@ -70,12 +69,12 @@ public final class Log {
 
     /** Returns the log of a server that has never received an entry. */
     public static Log empty() {
-        return EMPTY;
+        return new Log(null, new Slots(new Entry[0], 0), 0, null);
     }
 
     /** Returns a log of the given entries, the first at index 1. */
     public static Log of(Entry... entries) {
-        return EMPTY.appendAll(Entries.of(entries), 0);
+        return empty().appendAll(Entries.of(entries), 0);
     }
 
     /** Returns the snapshot that replaces the beginning of the log, or null. */
@@ -196,7 +195,7 @@ public final class Log {
                     + " from index " + index);
         }
         if (index == 1) {
-            return EMPTY;
+            return empty();
         }
         return new Log(snapshot, slots, slot(index), Memberships.upTo(memberships, index - 1));
     }

@@ -15,8 +15,6 @@ import java.util.Set;
  * <p>Tests override a method to inject a bug that is not listed.
  */
 public class Rules {
-    private static final Rules CORRECT = new Rules(Set.of());
-
     private final Set<Bug> bugs;
 
     /** Creates the rules of a Raft with these bugs, in any combination. */
@@ -27,7 +25,7 @@ public class Rules {
 
     /** Returns the rules of the paper. */
     public static Rules correct() {
-        return CORRECT;
+        return new Rules(Set.of());
     }
 
     private boolean has(Bug bug) {

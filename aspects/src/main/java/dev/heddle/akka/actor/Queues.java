@@ -28,7 +28,9 @@ final class Queues {
     /** Returns the message that comes next, or null if there is none or the kind of queue does not tell. */
     static Envelope peek(Mailbox mailbox) {
         MessageQueue queue = mailbox.messageQueue();
-        if (queue instanceof AbstractNodeQueue<?> nodes) {
+        if (queue instanceof UnboundedMailbox.MessageQueue usual) {
+            return usual.peek();
+        } else if (queue instanceof AbstractNodeQueue<?> nodes) {
             return (Envelope) nodes.peek();
         } else if (queue instanceof AbstractBoundedNodeQueue<?> nodes) {
             return (Envelope) nodes.peek();

@@ -36,6 +36,10 @@ public final class ScheduledMailbox extends Job {
     /** The process in whose pool or executor it waits, or null. */
     private SimulatedProcess waitsIn;
     private boolean deferred;
+    /** The number of messages that it has handled since it got its thread. */
+    private int handled;
+    /** True while Akka schedules it again, if it has not used up its dispatcher's throughput. */
+    private boolean keepsThread;
     /** The task that stands for the next turn if that handles no recorded message, or null. */
     private Task task;
     private boolean taskIsSystem;
@@ -132,9 +136,12 @@ public final class ScheduledMailbox extends Job {
         }
         Executor executor = threads.of(waitsIn);
         if (executor instanceof Pool pool) {
-            pool.add(this);
-        } else {
+            pool.add(this, keepsThread);
+        } else if (SimulatedThread.current().process() == waitsIn) {
             executor.execute(this::runOnOwnThread);
+        } else {
+            // The executor may start a thread, which belongs to the process of its caller.
+            waitsIn.run(waitsIn.node().endpoint(), () -> executor.execute(this::runOnOwnThread));
         }
     }
 
@@ -227,7 +234,10 @@ public final class ScheduledMailbox extends Job {
                 entries.clear();
             }
             running.setAsIdle();
-            running.dispatcher().registerForExecution(running, overtaking != null, false);
+            keepsThread = handled < running.dispatcher().throughput();
+            boolean again = running.dispatcher().registerForExecution(running, overtaking != null, false);
+            handled = again && keepsThread ? handled : 0;
+            keepsThread = false;
         }
     }
 
@@ -235,6 +245,7 @@ public final class ScheduledMailbox extends Job {
         Envelope envelope = overtaking == null ? running.dequeue() : overtaking.envelope;
         Entry entry = overtaking == null ? entryOf(envelope) : overtaking;
         overtaking = null;
+        handled++;
         if (entry != null) {
             entries.remove(entry);
             port.discard(entry.pending);

@@ -62,6 +62,7 @@ public final class SharedAdvice {
     public static void attached(ActorRef actor) {
         if (host() != null) {
             host().adopt(actor);
+            afterBackgroundWork();
         }
     }
 

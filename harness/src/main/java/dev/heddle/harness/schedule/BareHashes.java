@@ -4,15 +4,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,9 +21,12 @@ import java.util.stream.Stream;
  * SingleKillSwitch(1826771953)}. Only the objects can tell such a number from data, so the text is compared with the
  * hashes of the object and of the objects that it refers to.
  */
-final class BareHashes {
+public final class BareHashes {
+    private static final int SHORTEST = 4;
+
     /** Matches a decimal or hexadecimal hash. {@link StableText} removes those that follow an at sign. */
-    private static final Pattern CANDIDATE = Pattern.compile("(?<![0-9A-Za-z@])[0-9a-f]{4,10}(?![0-9A-Za-z])");
+    private static final Pattern CANDIDATE =
+            Pattern.compile("(?<![0-9A-Za-z@])[0-9a-f]{" + SHORTEST + ",10}(?![0-9A-Za-z])");
 
     /** The hash of every object with {@code -XX:hashCode=2}, so that an audit sees the same text in such a JVM. */
     private static final String REPLACEMENT = "1";
@@ -41,19 +44,35 @@ final class BareHashes {
         }
     };
 
+    private static volatile ToIntFunction<Object> existingHash = System::identityHashCode;
+
     private BareHashes() {}
+
+    /** Sets the function that returns an object's identity hash without giving it one, or 0 if it has none. */
+    public static void readBy(ToIntFunction<Object> function) {
+        existingHash = function;
+    }
 
     /** Returns the text of an object without the identity hashes in it. */
     static String replaced(String text, Object object) {
-        if (isValue(object) || !CANDIDATE.matcher(text).find()) {
+        if (!hasHexRun(text) || isValue(object) || !CANDIDATE.matcher(text).find()) {
             return text;
         }
         Set<String> hashes = new HashSet<>();
         for (Object reached : reachable(object)) {
-            int hash = System.identityHashCode(reached);
+            int hash = existingHash.applyAsInt(reached);
             hashes.addAll(List.of(Integer.toString(hash), Integer.toHexString(hash)));
         }
         return CANDIDATE.matcher(text).replaceAll(found -> hashes.contains(found.group()) ? REPLACEMENT : "$0");
+    }
+
+    /** Returns true if a text has enough hexadecimal digits in a row. This is much faster than the pattern. */
+    private static boolean hasHexRun(String text) {
+        int run = 0;
+        for (int i = 0; i < text.length() && run < SHORTEST; i++) {
+            run = HexFormat.isHexDigit(text.charAt(i)) ? run + 1 : 0;
+        }
+        return run == SHORTEST;
     }
 
     /** Returns true for strings, numbers, actor references and other values of libraries, which show no hash. */
@@ -64,11 +83,10 @@ final class BareHashes {
     /** Returns the object and the objects that it refers to, the nearest first. */
     private static List<Object> reachable(Object root) {
         List<Object> objects = new ArrayList<>(List.of(root));
-        Set<Object> known = Collections.newSetFromMap(new IdentityHashMap<>());
-        known.add(root);
         for (int i = 0; i < objects.size() && objects.size() < MAX_OBJECTS; i++) {
             for (Object next : references(objects.get(i))) {
-                if (!isValue(next) && known.add(next)) {
+                // A set would give the objects hashes.
+                if (!isValue(next) && objects.stream().noneMatch(known -> known == next)) {
                     objects.add(next);
                 }
             }
