@@ -21,6 +21,8 @@ import java.util.concurrent.ThreadPoolExecutor;
  */
 public final class SimulatedThread {
     static final long FOREVER = Long.MAX_VALUE;
+    /** The timer slack of Linux. A loop of shorter waits would take many steps in which almost no time passes. */
+    private static final long SHORTEST_WAIT_NANOS = 50_000;
 
     /** The reason why a thread does not run. */
     enum State { NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED }
@@ -217,7 +219,7 @@ public final class SimulatedThread {
         }
         state = why;
         if (nanos != FOREVER) {
-            timeout = new WakeUp(this, jvm.port.nowNanos() + nanos);
+            timeout = new WakeUp(this, jvm.port.nowNanos() + Math.max(SHORTEST_WAIT_NANOS, nanos));
             jvm.port.arm(timeout);
         }
         suspend();

@@ -119,7 +119,11 @@ public final class WaitCalls {
             Thread.sleep(millis, nanos);
         } else if (carrier.running != null) {
             requireNoInterrupt("sleep interrupted");
-            carrier.running.await(SimulatedThread.State.SLEEPING, toNanos(millis, nanos));
+            if (millis == 0 && nanos == 0) {
+                spin();
+            } else {
+                carrier.running.await(SimulatedThread.State.SLEEPING, toNanos(millis, nanos));
+            }
             requireNoInterrupt("sleep interrupted");
         }
     }
