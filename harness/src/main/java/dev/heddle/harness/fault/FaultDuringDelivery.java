@@ -4,6 +4,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Vocabulary;
 import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Handover;
@@ -18,7 +19,8 @@ import java.util.function.Function;
 /**
  * A delivery with a fault in its handler.
  *
- * <p>The handler may end or sleep before the fault happens. The step is then recorded as a plain delivery.
+ * <p>The handler may end or wait before the fault happens, or the message may only reach its mailbox. The step is then
+ * recorded as a plain delivery or arrival.
  */
 final class FaultDuringDelivery implements Action {
     private static final Vocabulary HANDOVERS = new Vocabulary(List.of(Deliver.VERB, Fire.VERB, Run.VERB));
@@ -27,6 +29,7 @@ final class FaultDuringDelivery implements Action {
     private final BiConsumer<World, Consumer<Boolean>> fault;
     private final Function<Handover, Event> intended;
     private boolean missed;
+    private boolean onlyArrived;
 
     /**
      * @param fault prepares the fault, and later reports whether it happened
@@ -77,13 +80,19 @@ final class FaultDuringDelivery implements Action {
 
     @Override
     public void applyTo(World world) {
-        fault.accept(world, happened -> missed = !happened);
+        fault.accept(world, happened -> {
+            missed = !happened;
+            onlyArrived = pending.isQueued();
+        });
         pending.applyTo(world);
     }
 
     @Override
     public Event toEvent() {
         Handover handover = (Handover) pending.toEvent();
-        return missed ? handover : intended.apply(handover);
+        if (!missed) {
+            return intended.apply(handover);
+        }
+        return onlyArrived ? new Arrive(handover) : handover;
     }
 }

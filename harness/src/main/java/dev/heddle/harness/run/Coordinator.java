@@ -10,7 +10,6 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.UncontrolledBehavior;
@@ -222,9 +221,9 @@ public final class Coordinator implements AutoCloseable {
 
     /** Returns the commands and faults of an execution in simulated time, including a final event. */
     private List<Event> interventions() {
-        // If a handler ended before its fault, only a plain delivery remains. Leave it out.
+        // If a handler ended before its fault, only a plain delivery or arrival remains. Leave it out.
         List<Event> events = world.history().events().stream()
-                .filter(event -> !(At.plain(event) instanceof Handover))
+                .filter(event -> At.plain(event) instanceof Event.External)
                 .collect(Collectors.toList());
         if (events.isEmpty() || !events.get(events.size() - 1).last()) {
             long nanos = world.nowNanos() - World.EPOCH_NANOS;

@@ -32,7 +32,7 @@ final class StepRecorder {
         History history = world.history();
         Event event = At.plain(action.toEvent());
         // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.
-        boolean byRule = !history.isCurrentChosen() || world.simulated() && event instanceof Handover;
+        boolean byRule = !history.isCurrentChosen() || world.simulated() && !(event instanceof Event.External);
         NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);
         List<Handover> sent = history.created().subList(sentBefore, history.created().size()).stream()
                 .map(pending -> (Handover) pending.toEvent())
