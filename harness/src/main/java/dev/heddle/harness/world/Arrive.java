@@ -47,6 +47,22 @@ public record Arrive(Handover handover) implements ReplayableEvent {
     }
 
     @Override
+    public Delivery delivery() {
+        return handover;
+    }
+
+    @Override
+    public Event withMessage(Envelope other) {
+        return handover instanceof Deliver ? new Arrive(new Deliver(other)) : null;
+    }
+
+    /** Returns the plain delivery, in which the actor handles the message at once. */
+    @Override
+    public List<Event> milderForms() {
+        return List.of(handover);
+    }
+
+    @Override
     public Action find(World world, Match match) {
         Pending found = handover.find(world, match);
         return found == null || found.isQueued() ? null : new Arrival(found);
