@@ -31,6 +31,7 @@ class EventRelationsTest {
             end;;
             delay n1 -> n2 4.2s; delay n1 -> n2 4s, delay n1 -> n2 1s, delay n1 -> n2 0.1s;
             pause n1 3s; pause n1 1s, pause n1 0.1s;
+            hold n1/worker for 5ms;;
             crash n1;;
             shutdown n1;;
             reserve n3;;

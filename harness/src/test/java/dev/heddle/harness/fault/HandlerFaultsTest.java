@@ -67,7 +67,7 @@ class HandlerFaultsTest {
         assertEquals(List.of("one", "two").subList(0, durable), disk.records());
         assertEquals(between ? List.of(BEFORE) : List.of(BEFORE), bench.deliverable());
         assertEquals(between ? 2 : 1, bench.world.channel("n2", "n1").size());
-        assertEquals(0, bench.world.timerCount() + bench.world.tasks().size());
+        assertEquals(0, bench.world.timerCount() + bench.world.ready().size());
         assertNull(bench.world.failure());
         assertEquals(List.of("stop n2"), bench.log);
         assertEquals(1, bench.world.acted());

@@ -10,10 +10,11 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.NastyTexts;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Expire;
 import dev.heddle.harness.world.Fire;
+import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,8 @@ class VocabularyTest {
                 new Drop(envelope),
                 new Duplicate(envelope),
                 new Fire("n1", text, occurrence),
-                new Expire(new Fire("n1", text, occurrence)),
+                new Arrive(new Deliver(envelope)),
+                new Arrive(new Fire("n1", text, occurrence)),
                 new Run("n1/worker", text, occurrence),
                 new CrashPoint(new Deliver(envelope), new DiskPoint(DiskPoint.Operation.WRITE, occurrence)),
                 new CrashPoint(new Fire("n1", text, 1), new DiskPoint(DiskPoint.Operation.SYNC, 2)),
@@ -59,6 +61,10 @@ class VocabularyTest {
             new Reset("n1", "n2"),
             new Delay("n1", "n2", 4_200_000),
             new Pause("n1", 37),
+            new Hold("n1/worker", 5),
+            new Preempt("n1/cache", "Cache.java:41", 1),
+            new Preempt("n1", "Cache.java:41", 3),
+            new At(2_000_000, new Preempt("n1", "Cache.java:41", 1)),
             new Shutdown("n1"),
             new ScaleOut.Reserve("n3"),
             new ScaleOut.AddNode("n3"),

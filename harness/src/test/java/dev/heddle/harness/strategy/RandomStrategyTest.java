@@ -28,8 +28,8 @@ import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Expire;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Run;
 import java.time.Duration;
@@ -96,7 +96,7 @@ class RandomStrategyTest {
         Set<Class<?>> expected = new HashSet<>(Set.of(
                 Boot.class, Command.class, Crash.class, CrashPoint.class, Recover.class, PartitionFault.Cut.class,
                 PartitionFault.Heal.class, PartitionFault.HealAll.class, PartitionFault.Partition.class, Deliver.class,
-                Fire.class, Expire.class, Run.class));
+                Fire.class, Arrive.class, Run.class));
         expected.addAll(
                 network == NetworkKind.FIFO
                         ? Set.of(Reset.class)
@@ -128,7 +128,7 @@ class RandomStrategyTest {
         FuzzSettings onlyTimers =
                 new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of("deliver", 0.0, "task", 0.0, "timer", 1.0));
         List<Event> events = events(onlyTimers, NetworkKind.FIFO, 1);
-        assertTrue(events.subList(3, events.size()).stream().allMatch(e -> e instanceof Fire || e instanceof Expire));
+        assertTrue(events.subList(3, events.size()).stream().allMatch(e -> e instanceof Fire || e instanceof Arrive));
         assertNotEquals(3, events.size());
     }
 
@@ -189,7 +189,7 @@ class RandomStrategyTest {
     void movesAreKnownByTheirNames() {
         assertEquals(
                 List.of(
-                        "deliver", "timer", "expired", "task", "next", "command",
+                        "deliver", "timer", "task", "next", "hold", "command",
                         "crash", "crash-point", "recover", "cut",
                         "split",
                         "heal", "sever", "reset", "drop", "duplicate", "exception", "storage", "skew", "corrupt",

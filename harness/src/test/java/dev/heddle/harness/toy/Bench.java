@@ -22,6 +22,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,6 +30,7 @@ import java.util.function.Function;
 /** A world of passive nodes n1, n2, … that logs everything they receive. */
 public final class Bench {
     public final World world;
+    public final ToyThreads threads;
     public final List<String> log = new ArrayList<>();
     /** Called when a node is stopped. */
     public Consumer<Node> onStop = node -> {};
@@ -41,6 +43,7 @@ public final class Bench {
             names.add("n" + i);
         }
         world = new World(new WorldOptions(names, network, timing, Duration.ofMillis(500)));
+        threads = new ToyThreads(world);
         world.connect(new Idle());
     }
 
@@ -116,6 +119,19 @@ public final class Bench {
         return job;
     }
 
+    /** Runs an execution with these steps, in which code can wait. */
+    public void run(Runnable... steps) {
+        Iterator<Runnable> next = List.of(steps).iterator();
+        world.run(() -> {
+            world.endStep();
+            boolean more = next.hasNext();
+            if (more) {
+                next.next().run();
+            }
+            return more;
+        });
+    }
+
     public void apply(Action action) {
         world.apply(action);
     }
@@ -167,6 +183,11 @@ public final class Bench {
         @Override
         public void start(Node node) {
             log.add("start " + node + " " + node.incarnation());
+        }
+
+        @Override
+        public void abandon(Node node) {
+            threads.abandon(node);
         }
 
         @Override

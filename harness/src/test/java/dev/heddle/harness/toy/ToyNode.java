@@ -27,6 +27,8 @@ final class ToyNode implements NodeView {
     private final ToySystem system;
     private final ToyTarget target;
     private final Endpoint log;
+    private final ToyMailbox mailbox;
+    private final ToyMailbox logMailbox;
     private final TreeSet<String> votes = new TreeSet<>();
     private String votedFor;
     private boolean leader;
@@ -42,6 +44,8 @@ final class ToyNode implements NodeView {
         this.system = system;
         this.target = target;
         log = port.endpoint(node, node.name() + "/log");
+        mailbox = new ToyMailbox(port);
+        logMailbox = new ToyMailbox(port);
     }
 
     void start() {
@@ -83,7 +87,7 @@ final class ToyNode implements NodeView {
 
     private void armClaim() {
         long due = port.nowNanos() + CLAIM_NANOS * (node.index() + 1);
-        port.arm(new ToyTimer(node.endpoint(), due, "claim", () -> handle(this::claim)));
+        port.arm(ToyTimer.sending(node.endpoint(), due, "claim", mailbox, () -> handle(this::claim)));
     }
 
     private void claim() {
@@ -110,7 +114,7 @@ final class ToyNode implements NodeView {
     }
 
     void receive(ToyMessage letter) {
-        handle(() -> open(letter));
+        (letter.to() == log ? logMailbox : mailbox).add(letter, () -> handle(() -> open(letter)));
     }
 
     private void open(ToyMessage letter) {
@@ -146,7 +150,7 @@ final class ToyNode implements NodeView {
         if (text.equals("boom")) {
             port.failed(new Failure(node.index(), node.name(), new IllegalStateException("boom")));
         } else if (leader) {
-            port.send(new ToyMessage(
+            receive(new ToyMessage(
                     port.running(), log, letter.from().name() + " " + text, letter.about(), system::receive));
         } else {
             port.respond(new Response(node.endpoint(), letter.from(), letter.about(), "no leader: " + text));

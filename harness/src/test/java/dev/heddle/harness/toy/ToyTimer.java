@@ -7,16 +7,38 @@ import dev.heddle.harness.world.Timer;
 public final class ToyTimer extends Timer {
     private final String name;
     private final Runnable body;
+    /** Null if the body runs when the timer fires. */
+    private final ToyMailbox mailbox;
 
     public ToyTimer(Endpoint owner, long deadlineNanos, String name, Runnable body) {
+        this(owner, deadlineNanos, name, null, body);
+    }
+
+    private ToyTimer(Endpoint owner, long deadlineNanos, String name, ToyMailbox mailbox, Runnable body) {
         super(owner, deadlineNanos);
         this.name = name;
+        this.mailbox = mailbox;
         this.body = body;
+    }
+
+    /** Returns a timer that puts a message into a mailbox. */
+    public static ToyTimer sending(
+            Endpoint owner, long deadlineNanos, String name, ToyMailbox mailbox, Runnable handler) {
+        return new ToyTimer(owner, deadlineNanos, name, mailbox, handler);
+    }
+
+    @Override
+    protected boolean outlivesCancelling() {
+        return mailbox != null;
     }
 
     @Override
     protected void perform() {
-        body.run();
+        if (mailbox == null) {
+            body.run();
+        } else {
+            mailbox.add(this, body);
+        }
     }
 
     @Override

@@ -49,7 +49,7 @@ class ApplicationLogTest {
         try {
             PrintedText.capture();
             log.record(true);
-            ApplicationLog.addEngine(() -> running);
+            ApplicationLog.locateBy(() -> running);
             running = log;
             System.out.print("two ");
             System.out.println("words");

@@ -11,8 +11,8 @@ import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.toy.ToyTask;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +29,7 @@ class ExecutionThreadsTest {
     private void sleepAndWrite() {
         bench.log.add("sleeps");
         try {
-            bench.world.port().sleep(1_000_000_000L, bench.at("n1"), true);
+            bench.threads.sleep(1_000_000_000L);
             bench.node("n1").disk().write("record");
             bench.log.add("awake");
         } finally {
@@ -38,16 +38,10 @@ class ExecutionThreadsTest {
     }
 
     private void run(Runnable... steps) {
-        Iterator<Runnable> next = List.of(steps).iterator();
-        bench.world.threads().run(() -> {
-            bench.world.endStep();
-            boolean more = next.hasNext();
-            if (more) {
-                threads.add(Thread.currentThread());
-                next.next().run();
-            }
-            return more;
-        });
+        bench.run(Stream.of(steps).<Runnable>map(step -> () -> {
+            threads.add(Thread.currentThread());
+            step.run();
+        }).toArray(Runnable[]::new));
         assertTrue(threads.stream().allMatch(thread -> thread == Thread.currentThread() || !thread.isAlive()));
     }
 
@@ -57,12 +51,10 @@ class ExecutionThreadsTest {
         ToyMessage nap = nap();
         run(() -> bench.apply(nap),
                 () -> assertSame(Thread.currentThread(), ExecutionThreads.runningFor(own)),
-                () -> bench.send("n2", "n1", "waits"),
-                () -> assertEquals(List.of(), bench.deliverable()),
+                () -> bench.apply(bench.send("n1", "n2", "meanwhile")),
                 () -> assertTrue(bench.follow("fire n1 wake-up #1")),
-                () -> assertSame(own, Thread.currentThread()),
-                () -> bench.deliverAll());
-        assertEquals(List.of("sleeps", "awake", "over", "n2 -> n1 waits"), bench.log);
+                () -> assertSame(own, Thread.currentThread()));
+        assertEquals(List.of("sleeps", "n1 -> n2 meanwhile", "awake", "over"), bench.log);
         assertEquals(2, threads.stream().distinct().count());
     }
 
@@ -71,9 +63,9 @@ class ExecutionThreadsTest {
     void simulatedTimeGoesOnWhileAHandlerSleeps() {
         Bench simulated = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
         simulated.boot();
-        simulated.send("n1", "n1", "nap", () -> simulated.world.port().sleep(0, simulated.at("n1"), true));
+        simulated.send("n1", "n1", "nap", () -> simulated.threads.sleep(0));
         List<String> steps = new ArrayList<>();
-        simulated.world.threads().run(() -> {
+        simulated.world.run(() -> {
             simulated.world.endStep();
             Action next = simulated.world.time().next();
             if (next != null) {
@@ -83,17 +75,6 @@ class ExecutionThreadsTest {
             return next != null;
         });
         assertEquals(List.of("deliver n1 -> n1 nap #1", "fire n1 wake-up #1"), steps);
-    }
-
-    @Test
-    void endlessSleepsEndWithVirtualTime() {
-        for (int i = 0; i < 3; i++) {
-            long before = bench.world.nowNanos();
-            bench.world.port().sleep(Long.MAX_VALUE, bench.at("n1"), true);
-            assertTrue(bench.world.nowNanos() >= before);
-        }
-        assertTrue(bench.world.nowNanos() > World.EPOCH_NANOS);
-        assertTrue(bench.arm("n1", "late", Long.MIN_VALUE).deadlineNanos() > World.EPOCH_NANOS);
     }
 
     @Test
@@ -121,14 +102,6 @@ class ExecutionThreadsTest {
                 assertThrows(IllegalStateException.class, () -> run(() -> bench.apply(nap), failing));
         assertEquals("expected", thrown.getMessage());
         assertEquals(List.of("sleeps", "over"), bench.log);
-    }
-
-    @Test
-    void withoutAnExecutionTheTimePassesAtOnce() {
-        long before = bench.world.nowNanos();
-        bench.apply(nap());
-        assertEquals(before + 1_000_000_000L, bench.world.nowNanos());
-        assertEquals(List.of("sleeps", "awake", "over"), bench.log);
     }
 
     /** The schedule records a plain delivery, so the step must be the same as without the fault. */

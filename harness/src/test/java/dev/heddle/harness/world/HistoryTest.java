@@ -137,8 +137,8 @@ class HistoryTest {
         int kind = rng.nextInt(3);
         if (kind == 0 && world.timerCount() > 0) {
             action = world.timer(rng.nextInt(world.timerCount()));
-        } else if (kind == 1 && !world.tasks().isEmpty()) {
-            action = world.tasks().get(rng.nextInt(world.tasks().size()));
+        } else if (kind == 1 && !world.ready().isEmpty()) {
+            action = world.ready().get(rng.nextInt(world.ready().size()));
         } else if (world.channelCount() > 0) {
             Channel channel = world.channel(rng.nextInt(world.channelCount()));
             Message message = channel.get(rng.nextInt(channel.choices()));

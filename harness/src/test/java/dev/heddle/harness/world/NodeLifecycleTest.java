@@ -92,7 +92,7 @@ class NodeLifecycleTest {
         assertEquals(List.of(), bench.node("n1").disk().records());
         assertEquals(List.of(), world.history().created());
         assertEquals(List.of(), world.history().responses());
-        assertEquals(List.of(), world.tasks());
+        assertEquals(List.of(), world.ready());
         assertNull(world.failure());
     }
 
@@ -104,7 +104,7 @@ class NodeLifecycleTest {
         bench.submit("n2", "c");
         bench.crash("n1");
         assertEquals(List.of("n1 a", "stop n1"), bench.log);
-        assertEquals(List.of("c"), world.tasks().stream().map(Pending::text).toList());
+        assertEquals(List.of("c"), world.ready().stream().map(Pending::text).toList());
     }
 
     @Test
@@ -213,7 +213,7 @@ class NodeLifecycleTest {
         assertEquals(World.EPOCH_NANOS, world.nowNanos());
         assertEquals(0, world.upCount() + world.channelCount() + world.timerCount() + world.network().cuts());
         assertEquals(0, world.deliveries());
-        assertEquals(List.of(), world.tasks());
+        assertEquals(List.of(), world.ready());
         assertEquals(List.of(), world.history().performed());
         assertNull(world.channel("n1", "n2"));
         assertEquals("reset", bench.log.get(bench.log.size() - 1));
@@ -223,7 +223,7 @@ class NodeLifecycleTest {
     void returnedCollectionsAreUnmodifiable() {
         bench.boot();
         bench.submit("n1", "j");
-        assertThrows(UnsupportedOperationException.class, () -> world.tasks().clear());
+        assertThrows(UnsupportedOperationException.class, () -> world.ready().clear());
         assertThrows(UnsupportedOperationException.class, () -> world.nodes().clear());
         assertThrows(UnsupportedOperationException.class, () -> world.history().created().clear());
     }

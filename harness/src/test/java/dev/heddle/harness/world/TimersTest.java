@@ -8,7 +8,10 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyTimer;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TimersTest {
@@ -53,54 +56,8 @@ class TimersTest {
     }
 
     @Test
-    void theMessageOfAnExpiredTimerWaitsBehindWhatWasSentBefore() {
-        for (NetworkKind network : NetworkKind.values()) {
-            Bench bench = Bench.up(2, network);
-            bench.send("n2", "n1", "before");
-            ToyTimer alarm = bench.arm("n1", "t", START + 100);
-            ToyTimer other = bench.arm("n1", "other", START);
-            assertTrue(bench.follow("expire n1 t #1"));
-            assertEquals(START + 100, bench.world.nowNanos());
-            assertFalse(bench.world.port().cancel(alarm));
-            bench.send("n2", "n1", "after");
-            bench.send("n1", "n1", "own");
-            assertEquals(List.of("n2 -> n1 before"), bench.deliverable());
-            assertFalse(other.mayFire());
-            bench.deliverAll();
-            assertFalse(bench.follow("fire n1 other #1"));
-            assertFalse(bench.follow("expire n1 other #1"));
-            assertTrue(bench.follow("fire n1 t #1"));
-            bench.deliverAll();
-            assertTrue(bench.follow("fire n1 other #1"));
-            assertEquals(List.of("n2 -> n1 before", "n1 t", "n2 -> n1 after", "n1 -> n1 own", "n1 other"), bench.log);
-        }
-    }
-
-    @Test
-    void selfMessageArrivesBeforeATimerArmedLater() {
-        Bench bench = bench(Timing.ASYNCHRONOUS);
-        bench.send("n1", "n1", "own");
-        ToyTimer alarm = bench.arm("n1", "t", START);
-        bench.send("n1", "n1", "later");
-        assertFalse(alarm.mayFire());
-        assertEquals(null, Match.EARLIEST.find(alarm.toEvent(), bench.world));
-        assertEquals(alarm, Match.EXACT.find(alarm.toEvent(), bench.world), "schedules of older versions replay");
-        assertTrue(bench.follow("expire n1 t #1"));
-        assertFalse(bench.follow("fire n1 t #1"));
-        bench.deliverAll();
-        assertTrue(bench.follow("fire n1 t #1"));
-        assertEquals(List.of("n1 -> n1 own", "n1 -> n1 later", "n1 t"), bench.log);
-    }
-
-    @Test
-    void aCrashEndsTheWaitForAnExpiredTimer() {
-        Bench bench = bench(Timing.ASYNCHRONOUS);
-        bench.arm("n1", "t", START);
-        assertTrue(bench.follow("expire n1 t #1"));
-        bench.crash("n1");
-        bench.recover("n1");
-        bench.send("n2", "n1", "hello");
-        assertEquals(List.of("n2 -> n1 hello"), bench.deliverable());
+    void aDeadlineThatOverflowsIsTheEndOfVirtualTime() {
+        assertTrue(bench(Timing.ASYNCHRONOUS).arm("n1", "late", Long.MIN_VALUE).deadlineNanos() > START);
     }
 
     @Test
@@ -119,14 +76,14 @@ class TimersTest {
     @Test
     void timerSetStaysConsistentAfterRemovals() {
         Bench bench = bench(Timing.ASYNCHRONOUS);
-        List<ToyTimer> alarms = new java.util.ArrayList<>();
+        List<ToyTimer> alarms = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             alarms.add(bench.arm("n1", "t" + i, START + i));
         }
         for (int i = 0; i < 100; i += 3) {
             bench.world.port().cancel(alarms.get(i));
         }
-        java.util.Set<Timer> left = new java.util.HashSet<>(bench.world.timersOf("n1"));
+        Set<Pending> left = new HashSet<>(bench.world.timersOf("n1"));
         for (int i = 0; i < 100; i++) {
             assertEquals(i % 3 != 0, left.contains(alarms.get(i)), "t" + i);
         }

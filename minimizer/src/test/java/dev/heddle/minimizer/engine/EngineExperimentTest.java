@@ -15,7 +15,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.Expire;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
@@ -253,6 +253,6 @@ class EngineExperimentTest {
                         "deliver c2 -> n1 add 4 #1", "fire n1 late #1"))
                 .execution();
 
-        assertEquals(List.of(), smallest.events().stream().filter(event -> event instanceof Expire).toList());
+        assertEquals(List.of(), smallest.events().stream().filter(event -> event instanceof Arrive).toList());
     }
 }

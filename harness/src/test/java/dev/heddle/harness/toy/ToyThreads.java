@@ -1,0 +1,98 @@
+package dev.heddle.harness.toy;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.ExecutionThreads.Waiter;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.Task;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Lets the code of toy nodes sleep and be preempted, in the way of the simulated JVM. */
+public final class ToyThreads {
+    private final World world;
+    private final List<Suspended> suspended = new ArrayList<>();
+    private int preempted;
+
+    private record Suspended(Thread thread, Endpoint owner, Pending handled) implements Waiter {}
+
+    public ToyThreads(World world) {
+        this.world = world;
+    }
+
+    /** Suspends the running code until its timer {@code wake-up} fires. */
+    public void sleep(long nanos) {
+        Endpoint owner = world.port().running();
+        suspend(resume -> world.port().arm(new ToyTimer(owner, world.nowNanos() + nanos, "wake-up", resume)));
+    }
+
+    /** Marks an operation on shared memory, before which the running code may be preempted. */
+    public void reach(String place) {
+        Endpoint owner = world.port().running();
+        if (world.preemptions().arePossible() && world.preemptions().reach(owner, place, true, () -> true)) {
+            preempted++;
+            try {
+                suspend(resume -> world.port().ready(new Resumption(owner, place), resume));
+            } finally {
+                preempted--;
+            }
+        }
+    }
+
+    /** Returns true while some code is preempted. */
+    public boolean isPreempted() {
+        return preempted > 0;
+    }
+
+    /** Ends the suspended code of a node that is down. */
+    public void abandon(Node node) {
+        for (Suspended code : List.copyOf(suspended)) {
+            if (code.owner().node() == node) {
+                suspended.remove(code);
+                world.threads().visit(code);
+            }
+        }
+    }
+
+    /** @param planResumption receives the action that resumes the code */
+    private void suspend(Consumer<Runnable> planResumption) {
+        Suspended code = new Suspended(Thread.currentThread(), world.port().running(), world.port().handled());
+        suspended.add(code);
+        planResumption.accept(() -> {
+            suspended.remove(code);
+            world.port().continues(code.owner(), code.handled());
+            world.threads().resume(code);
+        });
+        world.threads().suspend(code);
+        if (!code.owner().node().up()) {
+            throw new PowerLoss();
+        }
+    }
+
+    private static final class Resumption extends Task {
+        private final String place;
+
+        Resumption(Endpoint owner, String place) {
+            super(owner);
+            this.place = place;
+        }
+
+        @Override
+        protected boolean isPreempted() {
+            return true;
+        }
+
+        @Override
+        protected void perform() {
+            throw new IllegalStateException("a resumption has no code of its own");
+        }
+
+        @Override
+        protected String describe() {
+            return "resume at " + place;
+        }
+    }
+}
