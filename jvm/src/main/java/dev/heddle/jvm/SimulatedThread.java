@@ -23,6 +23,8 @@ public final class SimulatedThread {
     static final long FOREVER = Long.MAX_VALUE;
     /** The timer slack of Linux. A loop of shorter waits would take many steps in which almost no time passes. */
     private static final long SHORTEST_WAIT_NANOS = 50_000;
+    /** A wait of more than 70 years counts as endless, because its deadline could overflow. */
+    private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
     /** The reason why a thread does not run. */
     enum State { NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED }
@@ -218,7 +220,7 @@ public final class SimulatedThread {
             return;
         }
         state = why;
-        if (nanos != FOREVER) {
+        if (nanos < LONGEST_WAIT_NANOS) {
             timeout = new WakeUp(this, jvm.port.nowNanos() + Math.max(SHORTEST_WAIT_NANOS, nanos));
             jvm.port.arm(timeout);
         }
