@@ -14,8 +14,8 @@ import java.util.Deque;
 import java.util.function.Function;
 
 /**
- * A strategy that boots every node and then performs scripted actions. After each action it runs all pending messages,
- * then tasks. Timers fire only if the script says so.
+ * A strategy that boots every node and then performs scripted actions. After each action it runs all work within nodes,
+ * then the messages between them. Timers fire only if the script says so.
  */
 final class Script implements Strategy {
     private final Deque<Function<World, Action>> todo = new ArrayDeque<>();
@@ -110,9 +110,9 @@ final class Script implements Strategy {
     }
 
     private static Action pending(World world) {
-        if (world.channelCount() > 0) {
-            return world.channel(0).get(0);
+        if (!world.ready().isEmpty()) {
+            return world.ready().get(0);
         }
-        return world.tasks().isEmpty() ? null : world.tasks().get(0);
+        return world.channelCount() == 0 ? null : world.channel(0).get(0);
     }
 }

@@ -57,7 +57,7 @@ class TasksTest {
     void tasksOfACrashedNodeAreGone() {
         try (Rig rig = run("onDispatcher", Script.start().hold().command("go").crash("n1").settle())) {
             assertEquals(List.of(), rig.responses());
-            assertEquals(0, rig.coordinator().world().tasks().size());
+            assertEquals(0, rig.coordinator().world().ready().size());
         }
     }
 

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TargetClassesTest {
 
-    private static final String QUEUE = "package app; public class Queue extends %s {"
-            + " public static final long serialVersionUID = 1; public Object take() { return null; } }";
+    private static final String QUEUE = "package app; public class Queue extends %s {}";
+    private static final String BUSY = "package app; public class Busy { public static void sleep(long millis) {} }";
     private static final String WORKER = "package lib;"
             + " public class Worker implements java.util.concurrent.Callable<Object> {"
-            + " public Object call() throws Exception { return new app.Queue().take(); } }";
+            + " public Object call() throws Exception { app.Queue.sleep(1); return null; } }";
 
     @TempDir
     Path folder;
@@ -94,19 +94,20 @@ class TargetClassesTest {
             Path adapter = folder.resolve(version);
             writeSample(adapter, version);
             try (ClassPath akka = ClassPath.open(TestClassPath.newestAkka())) {
-                new TargetClasses(akka, new Aspects(List.of(), adapter), name -> null, folder.resolve("cache"))
+                Aspects aspects = new Aspects(List.of(), adapter, new JoinPoints(List.of()));
+                new TargetClasses(akka, aspects, name -> null, new Scopes(akka, "akka/"), folder.resolve("cache"))
                         .find("scala.Option");
             }
         }
         assertEquals(2, archives().size());
     }
 
-    /** Uses a library call that blocks or not, depending on a supertype in the application's folder. */
+    /** Uses a library call that sleeps or not, depending on a supertype in the application's folder. */
     @Test
     void dependOnSupertypesElsewhereOnTheClassPath() throws Exception {
         Path classes = folder.resolve("classes");
         Path jar = folder.resolve("lib.jar");
-        compile(classes, Map.of("Queue", QUEUE.formatted("Object"), "Worker", WORKER));
+        compile(classes, Map.of("Busy", BUSY, "Queue", QUEUE.formatted("Busy"), "Worker", WORKER));
         try (OutputStream out = Files.newOutputStream(jar); JarOutputStream zip = new JarOutputStream(out)) {
             zip.putNextEntry(new JarEntry("lib/Worker.class"));
             zip.write(Files.readAllBytes(classes.resolve("lib/Worker.class")));
@@ -116,9 +117,9 @@ class TargetClassesTest {
         classPath.addAll(TestClassPath.newestAkka());
 
         assertFalse(isAdvised(classPath));
-        compile(classes, Map.of("Queue", QUEUE.formatted("java.util.concurrent.LinkedBlockingQueue<Object>")));
+        compile(classes, Map.of("Queue", QUEUE.formatted("Thread")));
         assertTrue(isAdvised(classPath));
-        compile(classes, Map.of("Queue", QUEUE.formatted("Object")));
+        compile(classes, Map.of("Busy", BUSY, "Queue", QUEUE.formatted("Busy")));
         assertFalse(isAdvised(classPath));
     }
 
@@ -129,9 +130,9 @@ class TargetClassesTest {
             ClassArchive.Stored worker = new TargetClasses(opened, aspects, name -> {
                 byte[] own = opened.read(name + ".class");
                 return own == null ? Resources.bytes(getClass().getClassLoader(), name + ".class") : own;
-            }, folder.resolve("cache")).find("lib.Worker");
+            }, new Scopes(opened, "akka/"), folder.resolve("cache")).find("lib.Worker");
             String text = new String(worker.buffer(), worker.offset(), worker.length(), StandardCharsets.ISO_8859_1);
-            return text.contains("dev/heddle/aspects/BlockingCalls");
+            return text.contains("dev/heddle/jvm/WaitCalls");
         } finally {
             opened.close();
         }

@@ -9,29 +9,28 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Checks the table that lets classes skip the weaver against all classes of akka-actor. */
+/** Checks the annotations that let classes skip the weaver against all classes of akka-actor. */
 class WovenClassesTest {
 
     @Test
     void noAdviceAppliesInTheClassesThatSkipTheWeaver() {
         ClassLoader parent = getClass().getClassLoader();
         Function<String, byte[]> classBytes = name -> Resources.bytes(parent, name + ".class");
-        JoinPoints joinPoints = new JoinPoints(classBytes);
-        LoadTimeWeaver weaver =
-                new LoadTimeWeaver(Aspects.of(Library.AKKA, parent).names(), classBytes, (name, original, woven) -> {});
+        Aspects aspects = Aspects.of(Library.AKKA, parent);
+        LoadTimeWeaver weaver = new LoadTimeWeaver(aspects.names(), classBytes, (name, original, woven) -> {});
         Predicate<String> isAdvised = name -> {
             byte[] woven = weaver.weave(name.replace('/', '.'), classBytes.apply(name));
-            return woven != null && weaver.isAdvised(woven);
+            return woven != null && ClassFile.read(woven, "aspectOf"::equals).mentionsMarker();
         };
         try (ClassPath akka = ClassPath.open(akkaAndItsBridge())) {
             List<String> missed = akka.classNames().map(name -> name.replace('.', '/'))
-                    .filter(name -> !joinPoints.mayOccurIn(name, JoinPoints.read(name, classBytes.apply(name))))
+                    .filter(name -> !aspects.joinPoints().occurIn(name))
                     .filter(isAdvised)
                     .toList();
 
-            assertEquals(List.of(), missed, "add what they have in common to the table in JoinPoints");
+            assertEquals(List.of(), missed, "name them in the @Advises of their advice, or narrow its pointcut");
         }
-        JoinPoints.REQUIRED.forEach(name -> assertTrue(isAdvised.test(name), name));
+        assertTrue(isAdvised.test("akka/actor/ActorCell"));
     }
 
     private static List<Path> akkaAndItsBridge() {
