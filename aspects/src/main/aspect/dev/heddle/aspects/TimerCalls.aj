@@ -26,7 +26,7 @@ public aspect TimerCalls {
      * message arrives, so these would fail healthy actors. A failing journal is reported separately.
      */
     @Advises(value = {"akka.persistence.Eventsourced*", "akka.persistence.typed.internal.BehaviorSetup",
-        "akka.persistence.typed.state.internal.BehaviorSetup"}, method = "scheduler")
+        "akka.persistence.typed.state.internal.BehaviorSetup"}, method = "scheduleOnce")
     Cancellable around() : call(Cancellable *.schedule*(..))
             && (within(akka.persistence.Eventsourced*) || within(akka.persistence.typed..BehaviorSetup)) {
         return ActorHost.current() == null ? proceed() : Cancellable.alreadyCancelled();

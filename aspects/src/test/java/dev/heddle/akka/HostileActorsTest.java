@@ -16,22 +16,22 @@ class HostileActorsTest {
     private static final int WIDTH = 108;
 
     private static final String ACTORS = """
-            exits by reference                            13  n called System.exit(..)
-            halts by reference                            13  n called Runtime.halt(..)
-            interrupts all threads                        13  n called Thread.interrupt()
-            interrupts its thread group                   13  n called ThreadGroup.interrupt()
+            exits by reference                            13  n tried to end the JVM (at HostileActors.lambda$processes$
+            halts by reference                            13  n tried to end the JVM (at HostileActors.lambda$processes$
+            interrupts all threads                        0
+            interrupts its thread group                   13  n changed the security settings of the JVM, or stopped thr
             takes away the class loader                   0
-            accepts a connection                          13  a handler has been running for 1 s
-            starts threads without end                    13  n called Thread.start()
-            enters a monitor that a thread holds          13  a handler has been running for 1 s
+            accepts a connection                          13  n opened a socket, which Heddle does not simulate (at Host
+            starts threads without end                    0
+            enters a monitor that a thread holds          0
             sleeps for ever                               0
             sleeps for no time                            0
             sleeps for a negative time                    10  n threw IllegalArgumentException: timeout value is negativ
             sleeps in a monitor                           0
             notifies without a monitor                    10  n threw IllegalMonitorStateException: current thread is no
             loads a class whose initializer fails         10  n threw ExceptionInInitializerError, caused by NumberForma
-            loads a class whose initializer waits         13  a handler has been running for 1 s
-            loads a class whose initializer exits         13  n called System.exit(..)
+            loads a class whose initializer waits         0
+            loads a class whose initializer exits         13  n tried to end the JVM (at HostileActors$Exiting.<clinit>(
             sends null                                    10  n threw akka.actor.InvalidMessageException: Message sent f
             sends a list that contains itself             0
             sends two lists that contain each other       0
@@ -74,7 +74,7 @@ class HostileActorsTest {
             creates a child with a wrong constructor      10  n threw IllegalArgumentException: no matching constructor
             kills all actors                              0
             kills Akka's actors                           0
-            kills the guardian                            13  n ended the actor system, which it shares with the other n
+            kills the guardian                            13  n/user ended the actor system, which it shares with the ot
             stops its guardian                            13  n ended the actor system, which it shares with the other n
             shuts the system down                         13  n ended the actor system, which it shares with the other n
             forgets how to behave                         10  n threw NullPointerException: Cannot invoke "akka.actor.Ab
@@ -84,7 +84,7 @@ class HostileActorsTest {
 
     private static final String SCENARIOS = """
             a property changes the state                  10  counter has list=[], count=101
-            a property sends a message                    0
+            a property sends a message                    2   the scenario sent a message from outside of a node; use cl
             a property loops                              13  a handler has been running for 1 s
             a property sleeps for a day                   0
             a property calls itself                       2   the invariant p threw StackOverflowError (at heddle//Hosti

@@ -21,53 +21,53 @@ class HostileTest {
 
     /**
      * Expected exit codes by location (row) and misbehavior (column); "-" marks an untested combination. Akka only logs
-     * exceptions from {@code preRestart}, {@code postStop} and adapters.
+     * exceptions from {@code preRestart}, {@code postStop} and adapters. An actor may wait for ever.
      */
     private static final String EXPECTED = """
             place                 throw overflow memory linkage death exit halt security interrupt loop wait null huge
             nowhere               0     -        -      -       -     -    -    -        -         -    -    -    -
-            constructor           10    -        -      -       -     13   -    -        -         -    13   -    -
-            preStart              10    -        -      -       -     13   -    -        -         -    13   -    -
-            createReceive         10    -        -      -       -     13   -    -        -         -    13   -    -
-            aroundReceive         10    -        -      -       -     13   -    -        -         -    13   -    -
-            receive               10    10       13     10      10    13   13   13       13        13   13   -    -
-            unhandled             10    -        -      -       -     13   -    -        -         -    13   -    -
-            decider               10    -        -      -       -     13   -    -        -         -    13   -    -
-            preRestart            0     -        -      -       -     13   -    -        -         -    13   -    -
-            postRestart           10    -        -      -       -     13   -    -        -         -    13   -    -
-            postStop              0     -        -      -       -     13   -    -        -         13   13   -    -
-            task                  10    -        -      -       -     13   -    -        -         -    13   -    -
-            timer                 10    -        -      -       -     13   -    -        -         -    13   -    -
-            typed setup           10    -        -      -       -     13   -    -        -         -    13   -    -
-            typed message         10    10       13     10      10    13   13   13       13        13   13   -    -
-            typed adapter         0     -        -      -       -     13   -    -        -         -    13   -    -
-            typed timer           10    -        -      -       -     13   -    -        -         -    13   -    -
-            typed restart         10    -        -      -       -     13   -    -        -         -    13   -    -
-            typed stop            10    -        -      -       -     13   -    -        -         -    13   -    -
-            typed stopped         0     -        -      -       -     13   -    -        -         -    13   -    -
+            constructor           10    -        -      -       -     13   -    -        -         -    0    -    -
+            preStart              10    -        -      -       -     13   -    -        -         -    0    -    -
+            createReceive         10    -        -      -       -     13   -    -        -         -    0    -    -
+            aroundReceive         10    -        -      -       -     13   -    -        -         -    0    -    -
+            receive               10    10       13     10      10    13   13   13       0         13   0    -    -
+            unhandled             10    -        -      -       -     13   -    -        -         -    0    -    -
+            decider               10    -        -      -       -     13   -    -        -         -    0    -    -
+            preRestart            0     -        -      -       -     13   -    -        -         -    0    -    -
+            postRestart           10    -        -      -       -     13   -    -        -         -    0    -    -
+            postStop              0     -        -      -       -     13   -    -        -         13   0    -    -
+            task                  10    -        -      -       -     13   -    -        -         -    0    -    -
+            timer                 10    -        -      -       -     13   -    -        -         -    0    -    -
+            typed setup           10    -        -      -       -     13   -    -        -         -    0    -    -
+            typed message         10    10       13     10      10    13   13   13       0         13   0    -    -
+            typed adapter         0     -        -      -       -     13   -    -        -         -    0    -    -
+            typed timer           10    -        -      -       -     13   -    -        -         -    0    -    -
+            typed restart         10    -        -      -       -     13   -    -        -         -    0    -    -
+            typed stop            10    -        -      -       -     13   -    -        -         -    0    -    -
+            typed stopped         0     -        -      -       -     13   -    -        -         -    0    -    -
             define                2     -        -      -       -     2    -    -        -         -    13   -    -
-            props                 2     -        -      -       -     13   -    -        -         -    13   -    -
+            props                 2     -        -      -       -     13   -    -        -         -    0    -    -
             view                  2     -        -      -       -     2    -    -        -         -    13   -    -
             fields                2     -        -      -       -     2    -    -        -         -    13   -    -
-            next                  2     2        2      2       2     2    2    2        2         13   13   -    -
+            next                  2     2        2      2       2     2    2    2        0         13   13   -    -
             message               2     -        -      -       -     2    -    -        -         -    13   -    -
             operation             2     -        -      -       -     2    -    -        -         -    13   -    -
             addresses             2     -        -      -       -     2    -    -        -         -    13   -    -
             probe                 2     -        -      -       -     2    -    -        -         -    13   -    -
-            messageText           2     -        -      -       -     13   -    -        -         -    13   -    -
+            messageText           2     -        -      -       -     13   -    -        -         -    10   -    -
             id                    2     -        -      -       -     2    -    -        -         -    13   -    -
             newMonitor            2     -        -      -       -     2    -    -        -         -    13   -    -
             afterStep             2     -        -      -       -     2    -    -        -         -    13   -    -
             awaits                2     -        -      -       -     2    -    -        -         -    13   -    -
             atEnd                 2     -        -      -       -     2    -    -        -         13   13   -    -
-            value toString        10    10       10     10      10    13   13   13       13        13   13   10   10
+            value toString        10    10       10     10      10    13   13   13       10        13   10   10   10
             value hashCode        10    -        -      -       -     -    -    -        -         -    -    -    -
             value equals          10    -        -      -       -     -    -    -        -         -    -    -    -
             value compareTo       10    -        -      -       -     -    -    -        -         -    -    -    -
-            thrown toString       10    -        -      -       -     13   -    -        -         -    13   10   -
-            thrown getMessage     10    10       10     10      10    13   13   13       13        13   13   10   10
-            thrown getStackTrace  10    -        -      -       -     13   -    -        -         -    13   10   -
-            thrown getCause       10    -        -      -       -     13   -    -        -         -    13   10   -
+            thrown toString       10    -        -      -       -     13   -    -        -         -    0    10   -
+            thrown getMessage     10    10       10     10      10    13   13   13       10        13   0    10   10
+            thrown getStackTrace  10    -        -      -       -     13   -    -        -         -    0    10   -
+            thrown getCause       10    -        -      -       -     13   -    -        -         -    0    10   -
             """;
 
     @Test

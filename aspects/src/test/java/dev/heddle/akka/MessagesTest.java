@@ -81,9 +81,9 @@ class MessagesTest {
     }
 
     @Test
-    void unstashedMessagesRunAfterQueuedWork() {
+    void unstashedMessagesRunBeforeANewChildStarts() {
         try (Rig rig = run("stashOrder", Script.start().command("one").command("two").command("open"))) {
-            assertEquals(List.of(" one", " one child two"), rig.responses());
+            assertEquals(List.of(" one", " one two"), rig.responses());
         }
     }
 
@@ -135,12 +135,13 @@ class MessagesTest {
         }
     }
 
-    /** A mailbox holds one message at a time, so the strategy decides the order and priorities have no effect. */
     @Test
-    void priorityMailboxesDeliver() {
-        try (Rig rig = run("priority", Script.start().hold().command("slow").command("urgent").settle())) {
+    void aPriorityMailboxOrdersTheMessagesThatHaveArrived() {
+        Script script = Script.start().hold().command("slow").command("urgent")
+                .follow("arrive c1 -> n1 slow #1").follow("arrive c1 -> n1 urgent #1").settle();
+        try (Rig rig = run("priority", script)) {
             assertEquals(List.of(), rig.failures());
-            assertEquals(List.of("got slow", "got urgent"), rig.responses());
+            assertEquals(List.of("got urgent", "got slow"), rig.responses());
         }
     }
 }

@@ -79,7 +79,8 @@ class ModulesTest {
     void extensionsThatReachOutsideAreRefusedEachTime(String caseName, String refusal) {
         try (Rig rig = Rig.of(all, "Modules", caseName)) {
             for (int i = 0; i < 2; i++) {
-                assertEquals(refusal, rig.run(Script.start().command("go")).uncontrolled());
+                String what = rig.run(Script.start().command("go")).uncontrolled();
+                assertEquals(refusal, what.replaceFirst(" \\(at .*", ""));
             }
         }
     }

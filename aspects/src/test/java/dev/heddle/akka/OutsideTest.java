@@ -51,7 +51,7 @@ class OutsideTest {
             Map.entry("::LocalDate", "2000-01-01"),
             Map.entry("::LocalTime", "00:00"),
             Map.entry("::LocalDateTime", "2000-01-01T00:00"),
-            Map.entry("::ZonedDateTime", "2000-01-01T00:00Z"),
+            Map.entry("::ZonedDateTime", "2000-01-01T00:00Z[UTC]"),
             Map.entry("::OffsetDateTime", "2000-01-01T00:00Z"),
             Map.entry("::Date", MILLIS));
 

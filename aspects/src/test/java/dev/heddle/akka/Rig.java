@@ -10,6 +10,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Response;
@@ -118,16 +119,26 @@ final class Rig implements AutoCloseable {
         return coordinator;
     }
 
-    /** Returns one line per executed event. */
+    /** Returns the events without those that only move Akka on: starts, stops and the like, and arrivals. */
     List<String> events() {
+        return allEvents().stream()
+                .filter(line -> !line.matches("run \\S+ (start|stop|restart|supervis\\w+|\\S*watch)|arrive .*")
+                        && !line.contains("/system/"))
+                .toList();
+    }
+
+    /** Returns one line per executed event. */
+    List<String> allEvents() {
         List<String> lines = new ArrayList<>();
-        for (Event event : coordinator.world().history().events()) {
+        for (Event event : coordinator.events()) {
             if (event instanceof Deliver d) {
                 lines.add(d.message().from() + " -> " + d.message().to() + ": " + d.message().text());
             } else if (event instanceof Fire f) {
                 lines.add("fire " + f.owner() + " " + f.timer());
             } else if (event instanceof Run r) {
                 lines.add("run " + r.owner() + " " + r.task());
+            } else if (event instanceof Arrive arrive) {
+                lines.add(arrive.line());
             } else if (!(event instanceof Boot) && !(event instanceof Command)) {
                 lines.add(event.toString());
             }

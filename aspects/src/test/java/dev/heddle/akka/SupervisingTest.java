@@ -53,8 +53,8 @@ class SupervisingTest {
     void killIsNoFailure() {
         try (Rig rig = run("kill", Script.start().command("go"))) {
             assertEquals(List.of(), rig.failures());
-            assertEquals(List.of("c1 -> n1: go", "n1 -> n1/kid: Kill", "n1/kid -> n1: Terminated(n1/kid)"),
-                    rig.events());
+            assertEquals(List.of("c1 -> n1: go", "run n1/kid start", "n1 -> n1/kid: Kill", "run n1 supervision",
+                    "run n1/kid stop", "run n1 death-watch", "n1 -> n1: Terminated(n1/kid)"), rig.allEvents());
         }
     }
 

@@ -62,9 +62,10 @@ class TasksTest {
     }
 
     @Test
-    void awaitingIsRefused() {
+    void awaitingLetsOthersRun() {
         try (Rig rig = run("await", Script.start().command("go"))) {
-            assertEquals("n1 waited for a future with Await", rig.uncontrolled());
+            assertEquals(List.of("c1 -> n1: go", "n1 -> n2: question"), rig.events());
+            assertEquals(null, rig.uncontrolled());
         }
     }
 

@@ -43,8 +43,8 @@ class TypedTest {
     @Test
     void spawnAndWatch() {
         try (Rig rig = run("spawn", Script.start().command("go"))) {
-            assertEquals(List.of("c1 -> n1: go", "n1 -> n1/kid: stop", "n1/kid -> n1: Terminated(n1/kid)",
-                    "n1 -> n1: gone kid"), rig.events());
+            assertEquals(List.of("c1 -> n1: go", "n1 -> n1/kid: stop", "run n1/kid stop", "run n1 death-watch",
+                    "n1 -> n1: Terminated(n1/kid)", "n1 -> n1: gone kid"), rig.allEvents().subList(2, 8));
         }
     }
 
@@ -52,7 +52,7 @@ class TypedTest {
     void ask() {
         try (Rig rig = run("ask", Script.start().command("go"))) {
             assertEquals(List.of("c1 -> n1: go", "n1 -> n1/kid: Question[number=1, replyTo=n1/ask]",
-                    "n1/kid -> n1/ask: 2", "run n1/ask Future", "n1/ask -> n1: 2"), rig.events());
+                    "run n1/kid Future", "n1/kid -> n1: 2"), rig.events());
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,7 +59,7 @@ class WatchingTest {
     @Test
     void childThatStopsIsNoticed() {
         try (Rig rig = run("child", Script.start().command("go"))) {
-            assertEquals(List.of("c1 -> n1: go", "n1/kid -> n1: Terminated(n1/kid)"), rig.events());
+            assertEquals(List.of("c1 -> n1: go", "n1 -> n1: Terminated(n1/kid)"), rig.events());
             assertEquals(List.of("gone kid"), rig.responses());
         }
     }
@@ -68,7 +67,6 @@ class WatchingTest {
     @Test
     void gracefulStop() {
         try (Rig rig = run("gracefulStop", Script.start().command("go"))) {
-            assertTrue(rig.events().contains("n1/kid -> n1/ask: Terminated(n1/kid)"), rig.events().toString());
             assertEquals(List.of("true"), rig.responses());
         }
     }

@@ -24,6 +24,7 @@ class StatePropertyTest {
                 (cluster, method, arguments) -> switch (method.getName()) {
                     case "view" -> state.apply((int) arguments[0]);
                     case "size" -> 2;
+                    case "isInHandler" -> false;
                     case "text" -> String.valueOf(arguments[0]);
                     default -> method.getReturnType() == boolean.class ? true : null;
                 });

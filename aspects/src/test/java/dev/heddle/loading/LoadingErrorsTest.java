@@ -52,9 +52,8 @@ class LoadingErrorsTest {
         writeClass("akka/dispatch/Dispatcher.class",
                 emptyClass("akka/dispatch/Dispatcher", "akka/dispatch/MessageDispatcher"));
         writeClass(Library.AKKA.mainClass(), sampleBytes());
-        try (TargetClassPath opened = TestClassPath.open(with(folder, TestClassPath.newestAkka()))) {
-            assertRefused("do not fit", () -> opened.load("akka.dispatch.Dispatcher"));
-        }
+        assertRefused("cannot intercept registerForExecution in akka.dispatch.Dispatcher",
+                () -> TestClassPath.open(with(folder, TestClassPath.newestAkka())));
     }
 
     private static byte[] sampleBytes() throws IOException {

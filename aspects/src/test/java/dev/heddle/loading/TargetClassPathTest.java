@@ -50,7 +50,7 @@ class TargetClassPathTest {
     @Test
     void isolatesAkkaDependentClassesAndSharesTheRest() throws Exception {
         try (TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(TestClassPath.newestAkka()))) {
-            for (String own : List.of("akka.actor.ActorRef", "scala.Option", "dev.heddle.akka.ControlledDispatcher",
+            for (String own : List.of("akka.actor.ActorRef", "scala.Option", "dev.heddle.akka.AkkaTarget",
                     Aspects.of(Library.AKKA, getClass().getClassLoader()).names().get(0), "org.slf4j.Logger",
                     "dev.heddle.sample.Delivery")) {
                 assertSame(opened.loader(), opened.load(own).getClassLoader(), own);

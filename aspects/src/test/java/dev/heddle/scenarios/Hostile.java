@@ -14,6 +14,7 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
 import dev.heddle.api.Commands;
 import dev.heddle.api.NodeContext;
 import dev.heddle.api.Scenario;
@@ -399,7 +400,7 @@ public final class Hostile {
                 }
             }
         },
-        /** Blocks in a call that no advice intercepts. */
+        /** Waits for ever. That is allowed to an actor, but not to a function of the scenario. */
         WAIT {
             @Override
             void run() {

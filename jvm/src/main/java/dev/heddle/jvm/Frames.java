@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,7 +27,8 @@ final class Frames {
                         && !frame.getClassName().equals(SimulatedJvm.class.getName()))
                 .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null)
                 .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
-                        + frame.getMethodName() + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                        + frame.getMethodName().replace(StaticFields.INITIALIZE, "<clinit>")
+                        + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
                 .toList();
     }
 

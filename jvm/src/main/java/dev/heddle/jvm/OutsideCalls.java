@@ -9,6 +9,7 @@ import java.net.UnknownHostException;
 /** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
 public final class OutsideCalls {
     private static final String LOCALHOST = "localhost";
+    private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
 
     private OutsideCalls() {}
 
@@ -73,9 +74,18 @@ public final class OutsideCalls {
             thread.process.onExit.accept(status);
             throw new PowerLoss();
         } else if (Instructions.isSimulated()) {
-            throw refusal("called System.exit", thread == null
-                    ? "remove the call: Heddle runs in the same process"
+            throw refusal("tried to end the JVM", thread == null
+                    ? SAME_PROCESS
                     : "stop the node's actor with getContext().stop(getSelf())");
+        }
+    }
+
+    /** Code under test also runs outside of a simulation, for example when a report calls {@code toString}. */
+    @Intercept.BeforeCall(value = {"java.lang.System.exit", "java.lang.Runtime.exit", "java.lang.Runtime.halt",
+        "java.lang.System.setSecurityManager"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeEndOfHeddle() {
+        if (!Instructions.isSimulated()) {
+            throw refusal("tried to end or restrict the JVM", SAME_PROCESS);
         }
     }
 
@@ -90,7 +100,7 @@ public final class OutsideCalls {
     public static void beforeChangeOfJvm() {
         if (Instructions.isSimulated()) {
             throw refusal("changed the security settings of the JVM, or stopped threads by force",
-                    "remove the call: Heddle runs in the same process");
+                    SAME_PROCESS);
         }
     }
 }

@@ -75,12 +75,21 @@ public final class SimulatedProcess {
      * @param owner the actor that the code works for; null only in the background process
      */
     public void run(Endpoint owner, Runnable code) {
+        restartDraws();
         workers.run(owner, code);
     }
 
     /** Runs code like {@link #run}, but returns its result and passes on its exceptions. */
     public <T> T call(Endpoint owner, Supplier<T> code) {
+        restartDraws();
         return workers.call(owner, code);
+    }
+
+    /** The results of background work outlive the execution, so they must not depend on the work before it. */
+    private void restartDraws() {
+        if (node == null) {
+            draws = 0;
+        }
     }
 
     /** Runs code as an observer of this process. */

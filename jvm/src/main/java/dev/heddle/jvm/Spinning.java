@@ -1,5 +1,7 @@
 package dev.heddle.jvm;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Lets time pass for a thread that waits in a loop. Code takes no virtual time, so such a thread would otherwise keep
  * the clock and all other threads from going on.
@@ -15,10 +17,14 @@ final class Spinning {
     private static final long SHORT_NANOS = 100_000;
     private static final long LONGEST_NANOS = 100_000_000;
 
+    /** The virtual time after which the loop of a handler or task counts as endless. A thread may poll for ever. */
+    private static final long ENDLESS_SECONDS = 60;
+
     private final SimulatedThread thread;
     private int polls;
     private int pauses;
     private long pauseNanos;
+    private long pausedNanos;
     private boolean pausing;
     /** The thread's number of suspensions after its last pause. */
     private int suspensions;
@@ -30,6 +36,7 @@ final class Spinning {
     void reset() {
         polls = 0;
         pauses = 0;
+        pausedNanos = 0;
         suspensions = thread.suspensions;
     }
 
@@ -54,8 +61,12 @@ final class Spinning {
     }
 
     private void pause() {
-        if (Frames.canBePreempted(thread)) {
+        if (thread.pool != null && TimeUnit.NANOSECONDS.toSeconds(pausedNanos) >= ENDLESS_SECONDS) {
+            throw thread.refuse("has been running in a loop for " + ENDLESS_SECONDS + " s of virtual time",
+                    "end the loop, or let it wait with a sleep, a lock or a queue");
+        } else if (Frames.canBePreempted(thread)) {
             pauseNanos = ++pauses <= SHORT_PAUSES ? SHORT_NANOS : Math.min(LONGEST_NANOS, pauseNanos + pauseNanos / 10);
+            pausedNanos += pauseNanos;
             pausing = true;
             try {
                 thread.await(SimulatedThread.State.SLEEPING, pauseNanos);

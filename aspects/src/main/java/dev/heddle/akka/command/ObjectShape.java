@@ -52,7 +52,7 @@ final class ObjectShape {
         names = fields.stream().map(Field::getName).toList();
         types = fields.stream().map(ClassFields::declaredType).toList();
         if (inner || type.isHidden() || type.isAnonymousClass() || Modifier.isAbstract(type.getModifiers())
-                || type.getModule().isNamed() || !fields.stream().allMatch(Field::trySetAccessible)) {
+                || type.getModule().isNamed() || !fields.stream().allMatch(ObjectShape::canRead)) {
             throw new IllegalArgumentException((type.isHidden() ? "a lambda" : type.getName().replaceFirst(".*\\.", ""))
                     + " cannot be built from its fields; use a record, a case class or a static class");
         }
@@ -126,5 +126,10 @@ final class ObjectShape {
         Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
         return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
                 .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
+    }
+
+    /** The JDK's fields are left alone even where they are accessible, because they differ between versions. */
+    private static boolean canRead(Field field) {
+        return !field.getDeclaringClass().getModule().isNamed() && field.trySetAccessible();
     }
 }

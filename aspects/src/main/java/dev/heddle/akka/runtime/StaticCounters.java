@@ -3,49 +3,54 @@ package dev.heddle.akka.runtime;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The static counters of Akka's modules whose values are part of messages or of the names of a node's actors. Every
- * execution starts with their initial values, or a replay would differ from the recorded execution.
+ * execution starts with the same values, or a replay would differ from the recorded execution.
  */
 public final class StaticCounters {
-    /** The path of fields to each counter, by the Scala object that holds it. */
-    private static final Map<String, String> PATHS = new TreeMap<>(Map.of(
-            "akka.cluster.ddata.VersionVector$Timestamp$", "counter",
-            "akka.persistence.Eventsourced$", "akka$persistence$Eventsourced$$instanceIdCounter",
-            "akka.persistence.typed.internal.EventSourcedBehaviorImpl$WriterIdentity$", "instanceIdCounter",
-            "akka.stream.impl.StreamSupervisor$", "actorName.counter"));
+    /** The Scala objects that hold counters. */
+    private static final List<String> OWNERS = List.of(
+            "akka.cluster.ddata.VersionVector$Timestamp$",
+            "akka.event.ActorClassificationUnsubscriber$",
+            "akka.event.EventStreamUnsubscriber$",
+            "akka.http.impl.engine.client.PoolId$",
+            "akka.persistence.Eventsourced$",
+            "akka.persistence.typed.internal.EventSourcedBehaviorImpl$WriterIdentity$",
+            "akka.stream.impl.StreamSupervisor$",
+            "akka.testkit.TestActorRef$",
+            "akka.testkit.TestKit$");
 
     /** The counters that are on the class path, found before the first execution. */
     private static final List<Counter> COUNTERS = new ArrayList<>();
 
     static {
-        PATHS.forEach((type, path) -> {
+        for (String owner : OWNERS) {
             try {
-                Number counter = (Number) read(Class.forName(type).getField("MODULE$").get(null), path);
-                COUNTERS.add(new Counter(counter));
+                collect(Class.forName(owner).getField("MODULE$").get(null));
             } catch (ClassNotFoundException absent) {
                 // The application does not use this module, or uses a version without this counter.
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot read " + path + " of " + type, e);
+                throw new IllegalStateException("cannot read the counters of " + owner, e);
             }
-        });
+        }
     }
 
     private StaticCounters() {}
 
-    private static Object read(Object owner, String path) throws NoSuchFieldException, IllegalAccessException {
-        Object value = owner;
-        for (String name : path.split("\\.")) {
-            Field field = value.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            value = field.get(value);
+    /** Goes by the types of the fields, because their names differ between versions of Scala. */
+    private static void collect(Object owner) throws IllegalAccessException {
+        for (Field field : owner.getClass().getDeclaredFields()) {
+            if (field.getType() == AtomicInteger.class || field.getType() == AtomicLong.class) {
+                field.setAccessible(true);
+                COUNTERS.add(new Counter((Number) field.get(owner)));
+            } else if (field.getType().getSimpleName().startsWith("SeqActorName")) {
+                field.setAccessible(true);
+                collect(field.get(owner));
+            }
         }
-        return value;
     }
 
     /** Gives all counters their initial values. */

@@ -117,8 +117,11 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
             touched |= system() != null && !path.equals(EVENT_STREAM);
             return new ActorIdentity(cell, null, false);
         }
-        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(slot.node, nameOf("", path)),
-                path.startsWith(USER) && !cell.props().actorClass().getName().startsWith("akka.stream."));
+        boolean stream = cell.props().actorClass().getName().startsWith("akka.stream.");
+        // Streams leave counters in the system.
+        touched |= stream;
+        ActorIdentity actor =
+                new ActorIdentity(cell, port.endpoint(slot.node, nameOf("", path)), path.startsWith(USER) && !stream);
         if (actor.isTop() && !cell.isTerminated()) {
             slot.top = actor;
         }
@@ -148,8 +151,6 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     void adopt(ActorRef created) {
         String path = created.path().toStringWithoutAddress();
         if (running() != null && owner(path) == null) {
-            // Streams leave counters in the system.
-            touched |= !path.startsWith(USER);
             adopted.put(path, new Adopted(running(), (InternalActorRef) created));
         }
     }

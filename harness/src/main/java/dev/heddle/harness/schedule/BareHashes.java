@@ -37,6 +37,8 @@ public final class BareHashes {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                    // The agent opens a package of the JDK, whose fields differ between versions.
+                    .filter(declaring -> !declaring.getModule().isNamed())
                     .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
                     .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive())
                     .filter(Field::trySetAccessible)

@@ -73,7 +73,7 @@ final class Deliveries {
 
     /** @param turn null for the arrival */
     private void run(Pending pending, Runnable turn) {
-        if (!pending.delivered) {
+        if (!pending.delivered && pending.isRecorded()) {
             pending.delivered = true;
             context.countDelivery(pending.isInternal());
             if (pending instanceof Message message) {

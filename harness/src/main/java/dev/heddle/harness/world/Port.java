@@ -162,6 +162,7 @@ public final class Port {
 
     /** Reports that an actor handles a stashed message. Ends the step if that seems to be endless. */
     public void unstashes() {
+        context.countDelivery(false);
         if (context.deliveriesInStep() > MAX_DELIVERIES_PER_STEP) {
             failures.uncontrolled(UncontrolledBehavior.endlessStash(
                     context.running().name(), MAX_DELIVERIES_PER_STEP, failures.failure()));
