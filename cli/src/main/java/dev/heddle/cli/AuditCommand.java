@@ -58,9 +58,6 @@ final class AuditCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         UsageException.requirePositive("--executions", executions);
-        if (record != null && Audit.hasOrderOfParent()) {
-            return Audit.SAME_ORDER;
-        }
         Schedule schedule = configuration.schedule(subject, environment().catalog().names());
         Header asked = search.checks()
                 .in(schedule == null ? configuration.header(subject, search.seed()) : schedule.header());

@@ -20,7 +20,6 @@ final class LeavesBehind {
             Method hook = Runtime.class.getMethod("addShutdownHook", Thread.class);
             hook.invoke(Runtime.getRuntime(), new Thread(LeavesBehind::halt));
             hook.invoke(Runtime.getRuntime(), new Thread(LeavesBehind::waitForEver));
-            Thread.class.getMethod("start").invoke(new Thread(LeavesBehind::waitForEver));
             Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> waitForEver());
             System.out.close();
             System.err.close();

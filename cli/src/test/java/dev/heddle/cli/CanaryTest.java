@@ -30,12 +30,9 @@ class CanaryTest {
 
     @ParameterizedTest
     @CsvSource({
-        "SetOfOrder, iteration over a collection",
-        "EnumHashSetOrder, iteration over a collection",
-        "ReflectiveClock, a clock that is not under control",
+        "StartTime, a clock that is not under control",
         "LocalDigits, the default locale",
-        "LocalHour, the default time zone",
-        "StaticState, state that outlives an execution"
+        "CapturedCounter, state that outlives an execution"
     })
     void theAuditFailsAndNamesTheSuspect(String canary, String suspect) {
         CliRun run = heddle("audit", canary, "--executions", "5", "--seed", "1");
@@ -54,12 +51,23 @@ class CanaryTest {
         assertTrue(run.out().contains("suspects:\n    the default locale"), run.out());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"StartsThread", "Waits"})
-    void threadsAndWaitingEndTheRunWithTheCulpritsStack(String canary) {
-        CliRun run = heddle("fuzz", canary, "--executions", "20", "--seed", "1", "--out", out.toString());
+    @Test
+    void hashesStaticFieldsTheZoneAndThreadsPassTheAudit() {
+        CliRun run = heddle("audit", "Habits", "--executions", "5", "--seed", "1");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+    }
+
+    @Test
+    void aSocketEndsTheRunWithTheCulpritsStack() {
+        CliRun run = heddle("fuzz", "OpensSocket", "--executions", "20", "--seed", "1", "--out", out.toString());
         assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
-        assertTrue(run.out().contains("dev.heddle.canary." + canary), run.toString());
+        assertTrue(run.out().contains("dev.heddle.canary.OpensSocket.listen"), run.toString());
+    }
+
+    @Test
+    void theSummaryTellsThatAHandlerNeverReturned() {
+        CliRun run = heddle("fuzz", "Waits", "--executions", "20", "--seed", "1", "--out", out.toString());
+        assertTrue(run.out().contains("ended while a handler waited without a timeout"), run.toString());
     }
 
     @Test

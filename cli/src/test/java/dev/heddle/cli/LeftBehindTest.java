@@ -32,10 +32,9 @@ class LeftBehindTest {
     }
 
     @Test
-    void unadvisedExitIsRejectedWithItsLocation() throws IOException {
+    void exitByReflectionIsRefusedWithItsLocation() throws IOException {
         FreshJvm.Result run = fuzz("ExitsUnseen");
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
-        assertEquals("rejected", ((Map<?, ?>) CliRun.json(run.out())).get("outcome"));
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("dev.heddle.canary.ExitsUnseen.exits(ExitsUnseen.java:"), run.toString());
     }
 }

@@ -76,8 +76,8 @@ class ListCommandTest {
         Map<?, ?> full = (Map<?, ?>) ((List<?>) toy.get("bugs")).get(1);
         assertEquals(Map.of("fixed", "", "polite", "barely"), full.get("options"));
         assertEquals(List.of("--network udp"), full.get("needs"));
-        assertEquals(
-                List.of("fair-share", "sane", "no-changed-message", "no-uncaught-exception"), toy.get("invariants"));
+        assertEquals(List.of("fair-share", "sane", "no-changed-message", "no-uncaught-exception", "no-deadlock"),
+                toy.get("invariants"));
         assertEquals("random", ((Map<?, ?>) ((List<?>) json.get("strategies")).get(0)).get("name"));
     }
 }

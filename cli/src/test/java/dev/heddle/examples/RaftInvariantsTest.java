@@ -67,7 +67,7 @@ class RaftInvariantsTest {
         assertEquals(
                 List.of("election-safety", "leader-append-only", "log-matching", "leader-completeness",
                         "state-machine-safety", "durability", "linearizability", "convergence", "no-progress",
-                        "no-changed-message", "no-uncaught-exception", "commit-index"),
+                        "no-changed-message", "no-uncaught-exception", "no-deadlock", "commit-index"),
                 Stream.concat(raft.invariants().stream(), raft.optionalInvariants().stream())
                         .map(Invariant::id).toList());
     }

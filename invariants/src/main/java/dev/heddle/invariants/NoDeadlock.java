@@ -15,6 +15,11 @@ final class NoDeadlock implements Invariant {
     }
 
     @Override
+    public boolean builtIn() {
+        return true;
+    }
+
+    @Override
     public EventMonitor newMonitor() {
         return (cluster, acted) -> {
             Deadlock found = cluster.deadlock();

@@ -144,6 +144,11 @@ public final class SimulatedJvm {
         }
     }
 
+    /** Returns true while a job of a {@link Pool} waits without a timeout. */
+    public boolean isStuck() {
+        return suspended.stream().anyMatch(thread -> thread.pool != null && thread.waitsForever());
+    }
+
     /** Returns true while a thread is preempted. */
     public boolean isPreempted() {
         return preempted > 0;

@@ -33,6 +33,11 @@ public final class TargetClassPath implements AutoCloseable {
                     + Library.AKKA.supported + " or pekko-actor " + Library.PEKKO.supported
                     + ", with its dependencies");
         }
+        for (String needed : List.of("scala.Option", "com.typesafe.config.Config")) {
+            if (classPath.find(TargetClassLoader.resourceOf(needed)) == null) {
+                throw new LoadingException(missing(library.title, new NoClassDefFoundError(needed)));
+            }
+        }
         try {
             Agent.install();
         } catch (IllegalStateException e) {

@@ -41,6 +41,11 @@ public abstract class ScenarioSystem implements TargetSystem {
     }
 
     @Override
+    public final boolean isStuck() {
+        return jvm.isStuck();
+    }
+
+    @Override
     public final boolean isPreempted() {
         return jvm.isPreempted();
     }

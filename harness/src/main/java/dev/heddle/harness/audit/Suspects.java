@@ -12,25 +12,20 @@ public final class Suspects {
             "the default locale: digits from String.format, or letters from toLowerCase and toUpperCase"
                     + " (pass Locale.ROOT)";
 
-    /** The suspect if the time zone changes a recording. */
-    public static final String ZONE =
-            "the default time zone: a local date or time that is computed without a zone (pass ZoneOffset.UTC)";
-
     static final String ORDER =
-            "iteration over a collection whose order is not fixed: Set.of, Map.of, a HashMap or HashSet of enums or of"
-                    + " objects without a hashCode of their own (use a List, LinkedHashMap, EnumSet or a sorted set)";
+            "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method or an"
+                    + " enum holds them (use a LinkedHashMap, or give the keys a hashCode)";
     static final String CLOCK =
-            "a clock that is not under control: read in a JDK class or through reflection (read it with a direct call"
-                    + " to System.nanoTime(), currentTimeMillis() or Instant.now() in a class that is woven)";
+            "a clock that is not under control, such as that of a file or of a management bean"
+                    + " (use System.nanoTime(), currentTimeMillis() or java.time)";
     static final String RANDOM =
-            "random numbers that are not under control: a generator in a static field, in a JDK class or reached"
-                    + " through reflection (create one per actor, in a woven class)";
+            "a seeded random generator that outlives an execution, because the scenario's method or an enum holds it"
+                    + " (create it in an actor or in the main method)";
     static final String HASH =
-            "an identity hash: Object.hashCode, System.identityHashCode or the default toString in a message"
-                    + " (give the class a hashCode and a toString)";
+            "an identity hash of an object that outlives an execution (give its class a hashCode and a toString)";
     static final String STATIC =
-            "state that outlives an execution: a static field, a file, a cache"
-                    + " (keep state in the actor or on its disk)";
+            "state that outlives an execution: an object that the scenario's method has created, a field of an enum or"
+                    + " an interface, a file (create it in an actor or in the main method)";
 
     private Suspects() {}
 

@@ -91,6 +91,7 @@ public final class Coordinator implements AutoCloseable {
         private long stepsBeforeReady;
         private Action action;
         private Outcome outcome;
+        private boolean stuck;
 
         Execution(FairEndStrategy strategy, StepListener listener) {
             this.strategy = strategy;
@@ -125,6 +126,7 @@ public final class Coordinator implements AutoCloseable {
                 return ended(steps, strategy);
             }
             action = strategy.choose(world);
+            stuck = action == null && world.ready().isEmpty() && system.isStuck();
             return action == null ? ended(steps, strategy) : null;
         }
 
@@ -146,6 +148,8 @@ public final class Coordinator implements AutoCloseable {
         ExecutionEnd end() {
             if (!world.readiness().reached()) {
                 return ExecutionEnd.NOT_READY;
+            } else if (stuck) {
+                return ExecutionEnd.STUCK;
             } else if (strategy.fair()) {
                 return ExecutionEnd.FAIR_END;
             } else if (world.fairEnd().begun() || deliveriesUsedUp()) {

@@ -8,6 +8,7 @@ public enum ExecutionEnd {
     DELIVERY_LIMIT("reached the limit of deliveries"),
     FAIR_END("completed a fair end"),
     IDLE("had nothing left to do"),
+    STUCK("ended while a handler waited without a timeout"),
     NOT_READY("never became ready"),
     FIND("ended with a violation or an error");
 

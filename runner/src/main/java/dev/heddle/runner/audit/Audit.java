@@ -15,9 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TimeZone;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -30,25 +27,20 @@ import java.util.concurrent.Future;
  * @param childArguments the command line that makes a recording in another JVM, without {@code --record}
  */
 public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
-    /** The internal exit code of a child JVM that iterates over {@code Set.of} in its parent's order. */
-    public static final int SAME_ORDER = 99;
-    private static final String PARENT_ORDER = "heddle.audit.parentOrder";
-    /** The limit on restarts. Each has a 50% chance of a different {@code Set.of} order. */
-    private static final int MAX_STARTS = 40;
     private static final String FRESH = "a new system for each execution";
     /**
      * JVM configurations that must not affect a target. The default hash code mode is 5. At least one of the time zones
      * always has a different date than the local zone.
      */
     private static final List<Other> OTHERS = List.of(
-            new Other("a JVM with random hash codes, the other order of Set.of, in Turkish, at UTC+14",
-                    List.of("-XX:hashCode=0"), Region.of("tr-TR", "Pacific/Kiritimati"), true),
+            new Other("a JVM with random hash codes, in Turkish, at UTC+14",
+                    List.of("-XX:hashCode=0"), Region.of("tr-TR", "Pacific/Kiritimati")),
             new Other("a JVM with equal hash codes, compiled lightly, in Arabic, at UTC-12",
-                    List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1"), Region.of("ar-EG", "Etc/GMT+12"), false),
+                    List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1"), Region.of("ar-EG", "Etc/GMT+12")),
             new Other("a JVM with addresses as hash codes",
-                    List.of("-XX:hashCode=1"), Region.of("en-US", "UTC"), true));
+                    List.of("-XX:hashCode=1"), Region.of("en-US", "UTC")));
 
-    private record Other(String description, List<String> flags, Region region, boolean otherOrder) {}
+    private record Other(String description, List<String> flags, Region region) {}
 
     /**
      * The result of an audit.
@@ -108,7 +100,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
             if (difference != null) {
                 difference = difference.explained(
                         result.exit() == ExitCode.USAGE ? result.err().strip() : null,
-                        regionalCause(other.region(), targets, first));
+                        dependsOnLocale(other.region(), targets, first) ? Suspects.LOCALE : null);
             }
         }
         return verdict(recorded.steps(), compared, difference);
@@ -124,21 +116,11 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);
     }
 
-    /**
-     * Returns the suspect if another region's locale or time zone alone changes the recording, otherwise null. The
-     * experiments run in this JVM, where a recording is already known to repeat.
-     */
-    private String regionalCause(Region other, Callable<Target> targets, Path first) throws Exception {
-        if (changesRecording(new Region(other.locale(), TimeZone.getDefault()), targets, first)) {
-            return Suspects.LOCALE;
-        }
-        return changesRecording(new Region(Locale.getDefault(), other.zone()), targets, first) ? Suspects.ZONE : null;
-    }
-
-    private boolean changesRecording(Region region, Callable<Target> targets, Path first) throws Exception {
+    /** The experiment runs in this JVM, where a recording is already known to repeat. */
+    private boolean dependsOnLocale(Region region, Callable<Target> targets, Path first) throws Exception {
         Path file = first.resolveSibling("regional");
         try {
-            region.run(() -> plan.record(HangGuard.open(targets), false, file));
+            region.withLocale(() -> plan.record(HangGuard.open(targets), false, file));
         } catch (UsageException | IllegalArgumentException | HookError failsInThisRegion) {
             return true;
         }
@@ -161,31 +143,13 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         List<String> flags = new ArrayList<>(List.of("-XX:+UnlockExperimentalVMOptions"));
         flags.addAll(other.flags());
         flags.addAll(other.region().flags());
-        if (other.otherOrder()) {
-            flags.add("-D" + PARENT_ORDER + "=" + order());
-        }
         List<String> arguments = new ArrayList<>(childArguments);
         arguments.add("--record=" + file);
-        for (int start = 0; start < MAX_STARTS; start++) {
-            FreshJvm.Result result = jvm.run(flags, arguments);
-            if (List.of(ExitCode.OK, ExitCode.USAGE, ExitCode.DIVERGED, ExitCode.REJECTED).contains(result.exit())) {
-                return result;
-            } else if (result.exit() != SAME_ORDER) {
-                throw new IOException(
-                        "the other JVM failed with exit code " + result.exit() + ": " + result.text());
-            }
+        FreshJvm.Result result = jvm.run(flags, arguments);
+        if (!List.of(ExitCode.OK, ExitCode.USAGE, ExitCode.DIVERGED, ExitCode.REJECTED).contains(result.exit())) {
+            throw new IOException("the other JVM failed with exit code " + result.exit() + ": " + result.text());
         }
-        throw new IOException("could not start a JVM that iterates over Set.of in another order (" + MAX_STARTS
-                + " attempts)");
-    }
-
-    /** Returns true if this child JVM needs a different {@code Set.of} order than its parent, but got the same. */
-    public static boolean hasOrderOfParent() {
-        return order().equals(System.getProperty(PARENT_ORDER));
-    }
-
-    private static String order() {
-        return String.join("", Set.of("a", "b"));
+        return result;
     }
 
     private static <T> T done(Future<T> future) throws Exception {

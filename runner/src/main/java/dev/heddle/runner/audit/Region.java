@@ -17,21 +17,18 @@ record Region(Locale locale, TimeZone zone) {
                 "-Duser.timezone=" + zone.getID());
     }
 
-    /** Runs work with this region as the default of the whole JVM, and then restores the previous defaults. */
-    <T> T run(Callable<T> work) throws Exception {
+    /** Runs work with this locale as the default of the whole JVM, and then restores the previous defaults. */
+    <T> T withLocale(Callable<T> work) throws Exception {
         Locale general = Locale.getDefault();
         Locale format = Locale.getDefault(Locale.Category.FORMAT);
         Locale display = Locale.getDefault(Locale.Category.DISPLAY);
-        TimeZone ownZone = TimeZone.getDefault();
         Locale.setDefault(locale);
-        TimeZone.setDefault(zone);
         try {
             return work.call();
         } finally {
             Locale.setDefault(general);
             Locale.setDefault(Locale.Category.FORMAT, format);
             Locale.setDefault(Locale.Category.DISPLAY, display);
-            TimeZone.setDefault(ownZone);
         }
     }
 }
