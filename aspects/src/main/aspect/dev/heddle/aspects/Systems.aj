@@ -66,9 +66,9 @@ public aspect Systems {
 
     @Advises(value = "akka.actor.ActorSystemImpl", method = "createExtension")
     Object around(final Object id) : call(* *.createExtension(..)) && target(id) && within(ActorSystemImpl) {
-        Extensions.requireSupported(id);
         return SharedAdvice.createExtension(id, new Supplier<Object>() {
             public Object get() {
+                Extensions.requireSupported(id);
                 return proceed(id);
             }
         });

@@ -14,7 +14,6 @@ import akka.actor.typed.PreRestart;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import dev.heddle.api.Commands;
 import dev.heddle.api.NodeContext;
 import dev.heddle.api.Scenario;

@@ -5,7 +5,6 @@ import akka.actor.ActorRef;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
-import akka.actor.typed.javadsl.Receive;
 import akka.pattern.Patterns;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;

@@ -55,7 +55,8 @@ class ApiJarsTest {
         used.retainAll(SourceTree.sources().stream()
                 .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.startsWith("examples")
-                        && !file.startsWith("raft-target") && !file.startsWith("maven-plugin"))
+                        && !file.startsWith("raft-target") && !file.startsWith("maven-plugin")
+                        && !file.startsWith("conformance"))
                 .map(file -> simpleName(file.getFileName().toString()))
                 .collect(Collectors.toSet()));
         assertTrue(used.containsAll(Set.of("Scenario", "ClusterInvariants", "RaftInvariants")), used.toString());

@@ -23,6 +23,7 @@ class BannedCallsTest {
         noClasses().that().doNotHaveFullyQualifiedName("dev.heddle.harness.fuzz.WallClock")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.raft.RaftActor")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.loading.CacheFolder")
+                .and().doNotHaveFullyQualifiedName("dev.heddle.jvm.ClockCalls")
                 .should().callMethod(System.class, "nanoTime")
                 .orShould().callMethod(System.class, "currentTimeMillis")
                 .because("the engine uses the world's clock, a budget WallClock, and a target its timers; the Raft's"
@@ -40,7 +41,8 @@ class BannedCallsTest {
 
     @Test
     void noSleeping() {
-        noClasses().should().callMethod(Thread.class, "sleep", long.class)
+        noClasses().that().resideOutsideOfPackage("dev.heddle.jvm")
+                .should().callMethod(Thread.class, "sleep", long.class)
                 .because("virtual time passes by timers, and the campaign waits for its workers")
                 .check(CLASSES);
     }

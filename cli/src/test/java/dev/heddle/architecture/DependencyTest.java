@@ -11,6 +11,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +40,8 @@ class DependencyTest {
     void theClassesAreFound() {
         for (String module : List.of("dev.heddle.harness", "dev.heddle.raft", "dev.heddle.invariants",
                 "dev.heddle.minimizer", "dev.heddle.report", "dev.heddle.debugger", "dev.heddle.akka",
-                "dev.heddle.loading", "dev.heddle.runner", "dev.heddle.examples.raft", "dev.heddle.cli")) {
+                "dev.heddle.jvm", "dev.heddle.loading", "dev.heddle.runner", "dev.heddle.examples.raft",
+                "dev.heddle.cli")) {
             assertTrue(CLASSES.stream().anyMatch(c -> c.getPackageName().startsWith(module)), module);
         }
     }
@@ -78,10 +81,18 @@ class DependencyTest {
 
     /** The parent loader defines these classes, and may not see the Akka under test. */
     @Test
-    void classLoadingDependsOnTheEngineAndTheWeaverOnly() {
+    void classLoadingKnowsNoActorLibrary() {
         classes().that().resideInAPackage("dev.heddle.loading..")
-                .should().onlyDependOnClassesThat(resideInAnyPackage(
-                        "dev.heddle.loading..", "dev.heddle.harness..", "org.aspectj..", "aj.org..", "java.."))
+                .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.loading..", "dev.heddle.jvm..",
+                        "dev.heddle.harness..", "org.aspectj..", "org.objectweb.asm..", "java.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theSimulatedJvmKnowsNoActorLibrary() {
+        classes().that().resideInAPackage("dev.heddle.jvm..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.jvm..", "dev.heddle.harness..",
+                        "org.objectweb.asm..", "net.bytebuddy.agent..", "java.."))
                 .check(CLASSES);
     }
 
@@ -128,5 +139,23 @@ class DependencyTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("dev.heddle.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** A class and its nested classes count as one. */
+    @Test
+    void theAdaptersClassesHaveNoCycles() {
+        slices().assignedFrom(new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().startsWith("dev.heddle.akka")
+                        ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the classes of the adapter";
+            }
+        }).should().beFreeOfCycles().check(CLASSES);
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class SizeTest {
     private static final int MAX_LINES = 450;
     private static final int MAX_COLUMNS = 120;
+    private static final int MAX_CLASSES = 25;
 
     @Test
     void noFileIsLongerThan450Lines() {
@@ -37,6 +38,16 @@ class SizeTest {
             }
         }
         assertEquals(List.of(), tooLong, "break");
+    }
+
+    @Test
+    void noPackageOfTheAdapterHasMoreThan25Classes() {
+        Map<Path, Long> sizes = SourceTree.sources().stream()
+                .map(SourceTree.root()::relativize)
+                .filter(file -> file.startsWith("aspects/src/main/java/dev/heddle/akka"))
+                .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
+        sizes.values().removeIf(classes -> classes <= MAX_CLASSES);
+        assertEquals(Map.of(), sizes, "divide them by subject");
     }
 
     /** A deprecated type may have the name of its replacement. */

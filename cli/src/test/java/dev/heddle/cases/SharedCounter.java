@@ -3,7 +3,6 @@ package dev.heddle.cases;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.Props;
-import akka.actor.typed.javadsl.Receive;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,7 +2,6 @@ package dev.heddle.cases;
 
 import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
-import akka.actor.typed.javadsl.Receive;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;

@@ -1,7 +1,6 @@
 package dev.heddle.cases;
 
 import akka.actor.AbstractActor;
-import akka.actor.typed.javadsl.Receive;
 import dev.heddle.api.Scenario;
 import java.time.Duration;
 

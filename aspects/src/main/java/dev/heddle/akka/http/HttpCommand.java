@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
  * @param port the port of the server, or 0 if the text names none
  */
 record HttpCommand(int port, HttpRequest request) {
-    /** Reads a text for which {@link HttpServers#isRequest} returns true. */
+    /** Reads a text for which {@link RequestText#matches} returns true. */
     static HttpCommand parse(String text) {
-        Matcher form = HttpServers.REQUEST.matcher(text);
+        Matcher form = RequestText.FORM.matcher(text);
         if (!form.matches()) {
             throw new IllegalArgumentException(text);
         }

@@ -20,17 +20,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import scala.Function1;
 import scala.concurrent.Future;
 import scala.runtime.BoxedUnit;
 
 /** The HTTP servers of a node. They get clients' requests without a socket. */
 public final class HttpServers {
-    /** The form of a request. It is not in {@link HttpCommand}, which cannot be loaded without akka-http. */
-    static final Pattern REQUEST = Pattern.compile(
-            "(GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS) (?::([0-9]{1,5}))?(/\\S*)(?: (.*))?", Pattern.DOTALL);
-
     private static final long BODY_MILLIS = 60_000;
     private static final int FAILED = 500;
 
@@ -66,11 +61,6 @@ public final class HttpServers {
     /** Returns true if the application listens on any port. */
     public boolean any() {
         return !servers.isEmpty();
-    }
-
-    /** Returns true if a client's command is an HTTP request. */
-    public static boolean isRequest(Object command) {
-        return command instanceof String text && REQUEST.matcher(text).matches();
     }
 
     /** Handles a client's request, and answers with an {@link HttpAnswer}. */

@@ -1,5 +1,6 @@
 package dev.heddle.akka.persistence;
 
+import com.typesafe.config.Config;
 import java.util.function.Consumer;
 
 /** The connection of the simulated plugins to the engine. */
@@ -30,4 +31,10 @@ public interface DatabaseAccess {
 
     /** Completes the writes that the running actor sent before it restarted. */
     void completeWrites();
+
+    /** Returns the key of an actor's data. File-based plugins store data per node; other plugins share it. */
+    default String key(Config plugin, String persistenceId) {
+        boolean files = plugin.getString("class").matches(".*\\.(LeveldbJournal|LocalSnapshotStore)");
+        return files ? node() + " " + persistenceId : persistenceId;
+    }
 }

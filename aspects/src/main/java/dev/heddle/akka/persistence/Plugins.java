@@ -33,10 +33,4 @@ public final class Plugins {
     public static Object createLease(DatabaseAccess database, Object settings) {
         return new SimulatedLease(database, (LeaseSettings) settings);
     }
-
-    /** Returns the key of an actor's data. File-based plugins store data per node; other plugins share it. */
-    static String key(DatabaseAccess database, Config config, String persistenceId) {
-        boolean files = config.getString("class").matches(".*\\.(LeveldbJournal|LocalSnapshotStore)");
-        return files ? database.node() + " " + persistenceId : persistenceId;
-    }
 }

@@ -188,7 +188,7 @@ final class SimulatedJournal extends AddressRef {
     }
 
     private Entity entity(String persistenceId) {
-        return database.database().entity(Plugins.key(database, config, persistenceId));
+        return database.database().entity(database.key(config, persistenceId));
     }
 
     private static List<PersistentRepr> events(PersistentEnvelope write) {

@@ -108,6 +108,6 @@ final class SimulatedSnapshots extends AddressRef {
     }
 
     private NavigableMap<Long, StoredSnapshot> snapshots(String persistenceId) {
-        return database.database().entity(Plugins.key(database, config, persistenceId)).snapshots;
+        return database.database().entity(database.key(config, persistenceId)).snapshots;
     }
 }

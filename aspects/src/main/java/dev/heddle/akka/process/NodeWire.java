@@ -6,7 +6,6 @@ import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.WireFormats.SerializedMessage;
 import dev.heddle.akka.cluster.SimulatedTransport;
-import dev.heddle.akka.cluster.Wire;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Endpoint;
@@ -22,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The network as one process sees it. */
-final class NodeWire implements Wire {
+final class NodeWire implements SimulatedTransport.Wire {
     /** The time after which Artery tries again to reach a node that was not listening. */
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final String USER = "/user";

@@ -5,6 +5,7 @@ import akka.remote.RemoteActorRefProvider;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.http.HttpServers;
+import dev.heddle.akka.http.RequestText;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
@@ -62,7 +63,7 @@ final class Reception {
     private void send(Message command, Function<ActorRef, Object> contents) {
         ClientRef client = clients.of(command.from(), command.operation());
         Object message = contents.apply(client);
-        boolean request = HttpServers.isRequest(message);
+        boolean request = RequestText.matches(message);
         if (request && http.any()) {
             http.handle((String) message, client);
         } else if (request && !chosen) {

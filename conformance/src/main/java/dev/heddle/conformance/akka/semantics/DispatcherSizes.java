@@ -31,7 +31,7 @@ import scala.concurrent.Await;
 import scala.concurrent.duration.FiniteDuration;
 
 /** The threads of dispatchers: how many there are, and what happens if they all wait. */
-final class DispatcherThreads {
+final class DispatcherSizes {
     private static final String POOL = """
             own { type = Dispatcher, executor = thread-pool-executor }
             own.thread-pool-executor.fixed-pool-size =\s""";
@@ -39,7 +39,7 @@ final class DispatcherThreads {
             own { type = Dispatcher, fork-join-executor { parallelism-min = 1, parallelism-max = 1 } }""";
     private static final String PINNED = "own { type = PinnedDispatcher, executor = thread-pool-executor }";
 
-    private DispatcherThreads() {}
+    private DispatcherSizes() {}
 
     private static ActorRef onOwn(Host host, Actors.Handler handler) {
         return host.actor(props(handler).withDispatcher("own"));
