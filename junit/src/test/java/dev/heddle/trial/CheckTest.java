@@ -117,7 +117,7 @@ class CheckTest {
     void aRejectionClaimsNoHangingThread() {
         AssertionError error = assertThrows(AssertionError.class, () -> Heddle.check(() ->
                 Scenario.of(node("tap", n -> {
-                    Thread.currentThread().interrupt();
+                    System.exit(1);
                     return new Tap();
                 }))));
 
