@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The JDK's own static state, and the ways to reach the static fields of a class without naming it. */
 public final class StaticCalls {
+    private static final String FIELD = "java.lang.reflect.Field.";
+
     private StaticCalls() {}
 
     /** Returns the state of the calling thread's process, or null outside of a simulation. */
@@ -92,17 +94,14 @@ public final class StaticCalls {
         }
     }
 
-    @Intercept.BeforeCall(value = {"java.lang.reflect.Field.get", "java.lang.reflect.Field.getBoolean",
-        "java.lang.reflect.Field.getInt", "java.lang.reflect.Field.getLong", "java.lang.reflect.Field.getDouble"},
+    @Intercept.BeforeCall(value = {FIELD + "get", FIELD + "getBoolean", FIELD + "getByte", FIELD + "getChar",
+        FIELD + "getShort", FIELD + "getInt", FIELD + "getLong", FIELD + "getFloat", FIELD + "getDouble",
+        FIELD + "set", FIELD + "setBoolean", FIELD + "setByte", FIELD + "setChar", FIELD + "setShort",
+        FIELD + "setInt", FIELD + "setLong", FIELD + "setFloat", FIELD + "setDouble"},
             by = Intercept.Callers.CODE_UNDER_TEST)
-    public static void beforeRead(Field field, Object object) {
+    public static void beforeAccess(Field field) {
         if (field != null && Modifier.isStatic(field.getModifiers())) {
             Instructions.useStatics(field.getDeclaringClass());
         }
-    }
-
-    @Intercept.BeforeCall(value = "java.lang.reflect.Field.set", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static void beforeWrite(Field field, Object object, Object value) {
-        beforeRead(field, object);
     }
 }

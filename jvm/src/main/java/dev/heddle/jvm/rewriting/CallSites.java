@@ -12,11 +12,10 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Intercepts the calls in a method, and makes its locks known to the simulation. */
+/** Intercepts the calls and reads in a method, and makes its locks known to the simulation. */
 final class CallSites implements Opcodes {
     private final Handlers handlers;
     private final Classes classes;
@@ -42,11 +41,8 @@ final class CallSites implements Opcodes {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof MethodInsnNode call) {
                 rewrite(type, method, call);
-            } else if (instruction instanceof InvokeDynamicInsnNode lambda) {
-                for (int i = 0; i < lambda.bsmArgs.length; i++) {
-                    lambda.bsmArgs[i] = lambda.bsmArgs[i] instanceof Handle handle ? replaced(handle)
-                            : lambda.bsmArgs[i];
-                }
+            } else if (instruction.getOpcode() == GETSTATIC && classes != null) {
+                replaceRead(method, (FieldInsnNode) instruction);
             } else if (instruction.getOpcode() == MONITORENTER) {
                 method.instructions.insertBefore(instruction,
                         Code.of(new InsnNode(DUP), calls.apply(handlers.get(Handlers.Fixed.ENTER_MONITOR))));
@@ -81,18 +77,22 @@ final class CallSites implements Opcodes {
         }
     }
 
-    /** Returns the replacement of a method reference such as {@code System::nanoTime}, which is no call. */
-    private Handle replaced(Handle handle) {
-        if (handle.getTag() < H_INVOKEVIRTUAL || handlers.named(handle.getName()).isEmpty()) {
-            return handle;
+    /** Returns true if a call of this method is intercepted. */
+    boolean intercepts(Handle method) {
+        List<Type> values = Code.values(method.getOwner(), method.getDesc(), method.getTag() == H_INVOKESTATIC);
+        return find(Interception.Kind.CALL, method.getOwner(), method.getName(), values) != null
+                || find(Interception.Kind.BEFORE_CALL, method.getOwner(), method.getName(), values) != null;
+    }
+
+    /** Passes the value of a static field through its handler, if it has one. */
+    void replaceRead(MethodNode method, FieldInsnNode read) {
+        Type type = Type.getType(read.desc);
+        Interception one = find(Interception.Kind.READ, read.owner, read.name, List.of(type));
+        if (one != null) {
+            InsnList code = Code.cast(one.handler(), type);
+            code.insert(calls.apply(one.handler()));
+            method.instructions.insert(read, code);
         }
-        Interception instead = find(Interception.Kind.CALL, handle.getOwner(), handle.getName(),
-                Code.values(handle.getOwner(), handle.getDesc(), handle.getTag() == H_INVOKESTATIC));
-        if (instead == null) {
-            return handle;
-        }
-        MethodInsnNode call = calls.apply(instead.handler());
-        return new Handle(H_INVOKESTATIC, call.owner, call.name, call.desc, false);
     }
 
     private Interception find(Interception.Kind kind, String owner, String name, List<Type> values) {

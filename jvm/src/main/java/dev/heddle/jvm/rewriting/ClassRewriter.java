@@ -64,6 +64,7 @@ public final class ClassRewriter implements Opcodes {
             // Older classes cannot have classes as constants.
             type.version = V1_5;
         }
+        MethodReferences.expand(type, callSites::intercepts);
         Scope scope = classes.scope(type.name);
         boolean perProcess = statics.arePerProcess(type);
         for (MethodNode method : type.methods) {

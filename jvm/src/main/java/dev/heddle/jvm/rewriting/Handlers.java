@@ -2,6 +2,7 @@ package dev.heddle.jvm.rewriting;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class Handlers {
         for (Class<?> type : intercepting) {
             all.addAll(Interception.declaredBy(type, fixed.get(Fixed.IS_SIMULATED)));
         }
+        all.sort(Comparator.comparingInt(one -> -one.handler().getParameterCount()));
         for (Interception one : all) {
             byName.putIfAbsent(one.name(), new ArrayList<>());
             byName.get(one.name()).add(one);

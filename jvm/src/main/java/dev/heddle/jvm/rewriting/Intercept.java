@@ -9,7 +9,8 @@ import java.lang.annotation.RetentionPolicy;
  *
  * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between JDKs, the names are separated
  * by {@code |}. A name that ends with {@code ?} does not exist in every JDK. The intercepting method takes the
- * receiver, if there is one, and then the arguments. It may declare any reference type as {@code Object}.
+ * receiver, if there is one, and then the arguments. It may declare any reference type as {@code Object}. If several
+ * methods fit a member, the method with the most parameters intercepts it.
  */
 public final class Intercept {
     private Intercept() {}
@@ -25,7 +26,7 @@ public final class Intercept {
         Callers by() default Callers.ALL;
     }
 
-    /** Runs before each call, on every thread. The intercepting method may leave out all parameters. */
+    /** Runs before each call, on every thread. The intercepting method may leave out the last parameters. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface BeforeCall {
         String[] value();
@@ -51,9 +52,11 @@ public final class Intercept {
         String[] value();
     }
 
-    /** Replaces the value that the JDK reads from a static field. The method gets the real value, on every thread. */
+    /** Replaces the value that is read from a static field. The method gets the real value, on every thread. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Read {
         String[] value();
+
+        Callers by() default Callers.JDK;
     }
 }

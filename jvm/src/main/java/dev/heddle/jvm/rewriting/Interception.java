@@ -37,7 +37,7 @@ record Interception(
                 } else if (annotation instanceof Intercept.BeforeBody body) {
                     add(found, Kind.BEFORE_BODY, body.value(), method, null, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Read read) {
-                    add(found, Kind.READ, read.value(), method, null, Intercept.Callers.JDK);
+                    add(found, Kind.READ, read.value(), method, null, read.by());
                 }
             }
         }
@@ -70,9 +70,7 @@ record Interception(
     /** Returns true if the handler accepts these values, which are a receiver and arguments. */
     boolean accepts(List<Type> values) {
         Class<?>[] parameters = handler.getParameterTypes();
-        boolean mayOmit = kind == Kind.BODY || kind == Kind.BEFORE_BODY
-                || kind == Kind.BEFORE_CALL && parameters.length == 0;
-        boolean fits = mayOmit ? parameters.length <= values.size() : parameters.length == values.size();
+        boolean fits = kind == Kind.CALL ? parameters.length == values.size() : parameters.length <= values.size();
         for (int i = 0; fits && i < parameters.length; i++) {
             fits = parameters[i] == Object.class
                     ? values.get(i).getSort() >= Type.ARRAY

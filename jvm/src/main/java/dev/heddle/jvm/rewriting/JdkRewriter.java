@@ -30,11 +30,12 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** More classes in which they are intercepted, with their nested classes. These read clocks or hash objects. */
     private static final Set<String> CALLERS = Set.of(
             "java/lang/Enum", "java/lang/Object", "java/lang/Thread", "java/time/Clock", "java/util/AbstractList",
-            "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays", "java/util/Calendar",
-            "java/util/Collections", "java/util/Date", "java/util/GregorianCalendar", "java/util/HashMap",
-            "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/ImmutableCollections", "java/util/Objects",
-            "java/util/Random", "java/util/Timer", "java/util/TimerTask", "java/util/TimerThread",
-            "java/util/WeakHashMap", "sun/util/locale/provider/CalendarProviderImpl");
+            "java/util/AbstractMap", "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays",
+            "java/util/Calendar", "java/util/Collections", "java/util/Date", "java/util/GregorianCalendar",
+            "java/util/HashMap", "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/ImmutableCollections",
+            "java/util/KeyValueHolder", "java/util/Objects", "java/util/Random", "java/util/Timer",
+            "java/util/TimerTask", "java/util/TimerThread", "java/util/TreeMap", "java/util/WeakHashMap",
+            "sun/util/locale/provider/CalendarProviderImpl");
 
     private final Handlers handlers;
     private final CallSites callSites;
@@ -148,15 +149,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     private void replaceReads(MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction.getOpcode() == GETSTATIC && instruction instanceof FieldInsnNode field) {
-                for (Interception one : handlers.named(field.name)) {
-                    if (one.kind() == Interception.Kind.READ && one.owner().equals(field.owner)) {
-                        InsnList code = Code.cast(one.handler(), Type.getType(field.desc));
-                        code.insert(Forwarding.callThroughBridge(one.handler()));
-                        method.instructions.insert(instruction, code);
-                        callSites.matches(one);
-                    }
-                }
+            if (instruction.getOpcode() == GETSTATIC) {
+                callSites.replaceRead(method, (FieldInsnNode) instruction);
             }
         }
     }
@@ -180,6 +174,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 }
                 method.instructions.insert(code);
                 callSites.matches(one);
+                return;
             }
         }
     }

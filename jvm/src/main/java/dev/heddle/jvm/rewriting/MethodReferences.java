@@ -1,0 +1,56 @@
+package dev.heddle.jvm.rewriting;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Turns method references such as {@code System::nanoTime} into lambdas, so that there is a call to intercept. */
+final class MethodReferences implements Opcodes {
+    /** The position of the method among the arguments of the JDK's {@code LambdaMetafactory}. */
+    private static final int IMPLEMENTATION = 1;
+    private static final Map<Integer, Integer> OPCODE_BY_TAG =
+            Map.of(H_INVOKESTATIC, INVOKESTATIC, H_INVOKEVIRTUAL, INVOKEVIRTUAL, H_INVOKEINTERFACE, INVOKEINTERFACE);
+
+    private MethodReferences() {}
+
+    static void expand(ClassNode type, Predicate<Handle> isIntercepted) {
+        for (MethodNode method : List.copyOf(type.methods)) {
+            for (AbstractInsnNode instruction : method.instructions) {
+                if (instruction instanceof InvokeDynamicInsnNode site
+                        && site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+                        && site.bsmArgs[IMPLEMENTATION] instanceof Handle target
+                        && OPCODE_BY_TAG.containsKey(target.getTag()) && isIntercepted.test(target)) {
+                    site.bsmArgs[IMPLEMENTATION] = addLambda(type, target, Type.getArgumentTypes(site.desc));
+                }
+            }
+        }
+    }
+
+    /** @param captured the types of the values that the reference is bound to, which the lambda must declare exactly */
+    private static Handle addLambda(ClassNode type, Handle target, Type[] captured) {
+        List<Type> values = Code.values(target.getOwner(), target.getDesc(), target.getTag() == H_INVOKESTATIC);
+        for (int i = 0; i < captured.length; i++) {
+            values.set(i, captured[i]);
+        }
+        Type result = Type.getReturnType(target.getDesc());
+        MethodNode lambda = new MethodNode(ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
+                "heddle$lambda$" + type.methods.size(), Type.getMethodDescriptor(result, values.toArray(Type[]::new)),
+                null, null);
+        lambda.maxLocals = values.stream().mapToInt(Type::getSize).sum();
+        lambda.instructions.add(Code.load(values, 0));
+        lambda.instructions.add(new MethodInsnNode(OPCODE_BY_TAG.get(target.getTag()), target.getOwner(),
+                target.getName(), target.getDesc(), target.isInterface()));
+        lambda.instructions.add(new InsnNode(result.getOpcode(IRETURN)));
+        type.methods.add(lambda);
+        return new Handle(H_INVOKESTATIC, type.name, lambda.name, lambda.desc, (type.access & ACC_INTERFACE) != 0);
+    }
+}
