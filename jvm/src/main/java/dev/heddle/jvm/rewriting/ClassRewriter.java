@@ -1,7 +1,9 @@
 package dev.heddle.jvm.rewriting;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.objectweb.asm.ClassReader;
@@ -32,6 +34,18 @@ public final class ClassRewriter implements Opcodes {
     private final StaticFields statics;
     private final PreemptionPoints points;
 
+    /** The amount of code that is added to a method. It is reduced until the method fits the limits of the JVM. */
+    private enum Detail {
+        FULL, WITHOUT_POINTS, GUARDS_AT_ENTRY;
+
+        Detail less(RuntimeException tooLarge) {
+            if (this == GUARDS_AT_ENTRY) {
+                throw new IllegalArgumentException(tooLarge.getMessage(), tooLarge);
+            }
+            return values()[ordinal() + 1];
+        }
+    }
+
     public ClassRewriter(Handlers handlers, Classes classes) {
         this.handlers = handlers;
         this.classes = classes;
@@ -46,18 +60,24 @@ public final class ClassRewriter implements Opcodes {
      * @throws IllegalArgumentException if the bytes are not those of a class, or the class would become too large
      */
     public byte[] rewrite(byte[] bytes) {
-        try {
+        Map<String, Detail> reduced = new HashMap<>();
+        Detail others = Detail.FULL;
+        while (true) {
             try {
-                return rewrite(bytes, true);
-            } catch (MethodTooLargeException | ClassTooLargeException e) {
-                return rewrite(bytes, false);
+                return rewrite(bytes, reduced, others);
+            } catch (MethodTooLargeException e) {
+                String method = e.getMethodName().replace(StaticFields.INITIALIZE, "<clinit>") + e.getDescriptor();
+                reduced.put(method, reduced.getOrDefault(method, others).less(e));
+            } catch (ClassTooLargeException e) {
+                others = others.less(e);
+            } catch (IndexOutOfBoundsException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
             }
-        } catch (IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
-    private byte[] rewrite(byte[] bytes, boolean withPoints) {
+    /** @param reduced the detail of the methods that were too large, by their names and descriptors */
+    private byte[] rewrite(byte[] bytes, Map<String, Detail> reduced, Detail others) {
         ClassNode type = new ClassNode();
         new ClassReader(bytes).accept(type, 0);
         if ((type.version & 0xFFFF) < V1_5) {
@@ -69,7 +89,8 @@ public final class ClassRewriter implements Opcodes {
         boolean perProcess = statics.arePerProcess(type);
         for (MethodNode method : type.methods) {
             if (method.instructions.size() > 0) {
-                rewrite(type, method, withPoints && method != StaticFields.initializer(type) ? scope : Scope.RUNTIME);
+                rewrite(type, method, method == StaticFields.initializer(type) ? Scope.RUNTIME : scope,
+                        reduced.getOrDefault(method.name + method.desc, others));
             }
         }
         MethodNode initializer = StaticFields.initializer(type);
@@ -84,7 +105,7 @@ public final class ClassRewriter implements Opcodes {
         return writer.toByteArray();
     }
 
-    private void rewrite(ClassNode type, MethodNode method, Scope scope) {
+    private void rewrite(ClassNode type, MethodNode method, Scope scope, Detail detail) {
         boolean own = scope.compareTo(Scope.LIBRARY) >= 0;
         if (own) {
             skipHandlersAfterCrash(method);
@@ -92,13 +113,13 @@ public final class ClassRewriter implements Opcodes {
         if ((method.access & ACC_SYNCHRONIZED) != 0) {
             synchronizeByBlock(type, method);
         }
-        if (scope == Scope.APPLICATION) {
+        if (scope == Scope.APPLICATION && detail == Detail.FULL) {
             points.markPreemptions(type, method);
         }
-        if (own) {
+        if (own && detail == Detail.FULL) {
             points.markPolls(method);
         }
-        statics.guardAccesses(method);
+        statics.guardAccesses(method, detail == Detail.GUARDS_AT_ENTRY);
         callSites.rewrite(type, method);
     }
 

@@ -1,7 +1,9 @@
 package dev.heddle.jvm.rewriting;
 
 import java.lang.reflect.Method;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -73,16 +75,26 @@ public final class StaticFields implements Opcodes {
         return Code.isStatic(field.access) && (field.value == null || (field.access & ACC_FINAL) == 0);
     }
 
-    /** Precedes each access to a static field that belongs to a process. */
-    void guardAccesses(MethodNode method) {
+    /**
+     * Precedes each access to a static field that belongs to a process.
+     *
+     * @param atEntry true to guard each class only once, at the beginning, which is enough unless the method waits
+     */
+    void guardAccesses(MethodNode method, boolean atEntry) {
+        Set<String> guarded = new HashSet<>();
+        AbstractInsnNode first = method.instructions.getFirst();
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction.getOpcode() == GETSTATIC || instruction.getOpcode() == PUTSTATIC) {
-                Classes.Declared declared = classes.field((FieldInsnNode) instruction);
-                if (declared != null && isVariable(declared.field()) && arePerProcess(declared.type())) {
-                    method.instructions.insertBefore(instruction, guard(((FieldInsnNode) instruction).owner));
-                }
+            if (instruction instanceof FieldInsnNode access && isPerProcess(access)
+                    && (!atEntry || guarded.add(access.owner))) {
+                method.instructions.insertBefore(atEntry ? first : access, guard(access.owner));
             }
         }
+    }
+
+    private boolean isPerProcess(FieldInsnNode access) {
+        boolean isStatic = access.getOpcode() == GETSTATIC || access.getOpcode() == PUTSTATIC;
+        Classes.Declared declared = isStatic ? classes.field(access) : null;
+        return declared != null && isVariable(declared.field()) && arePerProcess(declared.type());
     }
 
     private InsnList guard(String type) {
