@@ -71,6 +71,7 @@ public final class Agent {
         IdentityHashes.beforeHashCode(new Object());
         IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
         Instructions.enterMonitor(new Object());
+        Instructions.caught(new Error());
         LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();

@@ -22,11 +22,14 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The packages in which calls and locks are intercepted. */
     private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks");
+    /** The package of the classes that run tasks. */
+    private static final String TASKS = "java/util/concurrent/";
     /** More classes in which they are intercepted, with their nested classes. These read clocks or hash objects. */
     private static final Set<String> CALLERS = Set.of(
             "java/lang/Enum", "java/lang/Object", "java/lang/Thread", "java/time/Clock", "java/util/AbstractList",
@@ -59,7 +62,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
     public static void install(Instrumentation jvm, Handlers handlers) {
-        Set<Method> called = new HashSet<>(List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR)));
+        Set<Method> called = new HashSet<>(
+                List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR), handlers.get(Handlers.Fixed.CAUGHT)));
         for (Interception one : handlers.all()) {
             called.add(one.handler());
             called.add(one.guard() == null ? one.handler() : one.guard());
@@ -138,6 +142,9 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 if (caller) {
                     callSites.rewrite(type, method);
                 }
+                if (type.name.startsWith(TASKS)) {
+                    passOnCrashes(method);
+                }
                 replaceReads(method);
                 interceptBody(type, method);
             }
@@ -145,6 +152,20 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
+    }
+
+    /**
+     * Keeps a pool from treating the crash of its node as the failure of a task, after which it would run callbacks and
+     * further tasks. The {@code finally} blocks of the JDK still run, because they release locks that nodes share.
+     */
+    private void passOnCrashes(MethodNode method) {
+        Set<LabelNode> done = new HashSet<>();
+        for (TryCatchBlockNode block : method.tryCatchBlocks) {
+            if ("java/lang/Throwable".equals(block.type) && done.add(block.handler)) {
+                method.instructions.insertBefore(Code.instructionAt(block.handler),
+                        Code.of(new InsnNode(DUP), Forwarding.callThroughBridge(handlers.get(Handlers.Fixed.CAUGHT))));
+            }
+        }
     }
 
     private void replaceReads(MethodNode method) {
