@@ -16,7 +16,7 @@ public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
             ClockCalls.class, IdentityHashes.class, LoadingCalls.class, OutsideCalls.class, PoolCalls.class,
-            RandomCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
+            RandomCalls.class, SettingCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
 
     private static Instrumentation jvm;
     private static volatile boolean installed;
@@ -75,6 +75,7 @@ public final class Agent {
         LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
+        SettingCalls.hasLocale();
         try {
             for (Class<?> type : List.of(SimulatedThread.class, SimulatedJvm.class)) {
                 MethodHandles.lookup().ensureInitialized(type);

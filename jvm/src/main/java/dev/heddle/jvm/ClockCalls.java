@@ -3,13 +3,10 @@ package dev.heddle.jvm;
 import dev.heddle.harness.world.Node;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.time.Instant;
-import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 
 /** The clocks. They show virtual time in a simulation. */
 public final class ClockCalls {
-    private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
-
     private ClockCalls() {}
 
     @Intercept.Call("java.lang.System.nanoTime")
@@ -33,11 +30,6 @@ public final class ClockCalls {
     @Intercept.Body("java.time.Clock.currentInstant")
     public static Instant currentInstant() {
         return Instant.ofEpochSecond(0, wallNanos(Carrier.current()));
-    }
-
-    @Intercept.Body("java.util.TimeZone.getDefaultRef")
-    public static TimeZone defaultZone() {
-        return UTC;
     }
 
     private static long wallNanos(Carrier carrier) {

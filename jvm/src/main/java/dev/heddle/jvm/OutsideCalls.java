@@ -3,6 +3,9 @@ package dev.heddle.jvm;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.jvm.rewriting.Intercept;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
@@ -20,14 +23,45 @@ public final class OutsideCalls {
                 : HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
     }
 
-    /** All sockets and channels for TCP and UDP are created here. */
+    /** All sockets are created here. The other methods would first start threads that wait in native code. */
     @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
-        "sun.nio.ch.UnixDomainSockets.socket", "java.nio.channels.Selector.open"})
+        "sun.nio.ch.UnixDomainSockets.socket", "java.net.InetAddress.isReachable",
+        "java.nio.channels.spi.AbstractSelector.<init>", "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
     public static void beforeSocket() {
         if (Instructions.isSimulated()) {
             throw refusal("opened a socket, which Heddle does not simulate",
                     "put the connection behind an interface, and give the application an implementation that answers"
                             + " from memory");
+        }
+    }
+
+    @Intercept.BeforeBody("sun.nio.fs.AbstractWatchService.<init>")
+    public static void beforeWatchService() {
+        if (Instructions.isSimulated()) {
+            throw refusal("watched files, which Heddle does not simulate", "switch off the reloading of files");
+        }
+    }
+
+    /** Returns a standard input that nodes cannot read. It may be kept, so it is the same for all threads. */
+    static InputStream guarded(InputStream real) {
+        return new FilterInputStream(real) {
+            @Override
+            public int read() throws IOException {
+                beforeInput();
+                return super.read();
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                beforeInput();
+                return super.read(bytes, offset, length);
+            }
+        };
+    }
+
+    private static void beforeInput() {
+        if (ThreadCalls.runsNode()) {
+            throw refusal("read the standard input", "start the application without the code that waits for a key");
         }
     }
 

@@ -1,11 +1,17 @@
 package dev.heddle.jvm;
 
 import dev.heddle.jvm.rewriting.Intercept;
+import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
 
 /** The JDK's own static state, and the ways to reach the static fields of a class without naming it. */
 public final class StaticCalls {
@@ -14,7 +20,7 @@ public final class StaticCalls {
     private StaticCalls() {}
 
     /** Returns the state of the calling thread's process, or null outside of a simulation. */
-    private static StaticState state() {
+    static StaticState state() {
         Carrier carrier = Carrier.current();
         if (carrier == null) {
             return null;
@@ -27,6 +33,11 @@ public final class StaticCalls {
     public static Properties properties(Properties real) {
         SimulatedProcess process = SimulatedProcess.current();
         return process == null ? real : process.statics.properties(real);
+    }
+
+    @Intercept.Body("java.lang.System.setProperties")
+    public static void setProperties(Properties properties) {
+        state().replace(properties);
     }
 
     /** The JDK's own reads are left out, because it makes many of them only once. */
@@ -55,6 +66,30 @@ public final class StaticCalls {
         StaticState state = state();
         // The JDK reads the field twice before it looks, once with and once without a lock.
         return state == null ? real : state.next("driversInitialized") > 1;
+    }
+
+    /** Each process registers its beans under the same names, so it needs a server of its own. */
+    @Intercept.Call(value = "java.lang.management.ManagementFactory.getPlatformMBeanServer",
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static MBeanServer beanServer() {
+        StaticState state = state();
+        return state == null
+                ? ManagementFactory.getPlatformMBeanServer()
+                : (MBeanServer) state.value("beans", () -> SimulatedJvm.outside(StaticCalls::newBeanServer));
+    }
+
+    private static MBeanServer newBeanServer() {
+        MBeanServer server = MBeanServerFactory.newMBeanServer();
+        for (PlatformManagedObject bean : List.of(
+                ManagementFactory.getRuntimeMXBean(), ManagementFactory.getOperatingSystemMXBean(),
+                ManagementFactory.getMemoryMXBean(), ManagementFactory.getThreadMXBean())) {
+            try {
+                server.registerMBean(bean, bean.getObjectName());
+            } catch (JMException e) {
+                throw new IllegalStateException("cannot register " + bean.getObjectName(), e);
+            }
+        }
+        return server;
     }
 
     @Intercept.Body("java.lang.Thread.nextThreadNum|java.lang.Thread$ThreadNumbering.next")

@@ -87,4 +87,19 @@ public final class StaticState {
         }
         return properties;
     }
+
+    /** Replaces the system properties. Null stands for those with which the JVM has started. */
+    void replace(Properties others) {
+        properties = others;
+    }
+
+    /** Returns a setting that was made in this JVM or while the scenario was defined, or null. */
+    Object setting(String name) {
+        Object own = values.get(name);
+        return own != null || defined == null ? own : defined.setting(name);
+    }
+
+    void set(String name, Object setting) {
+        values.put(name, setting);
+    }
 }

@@ -78,6 +78,12 @@ public final class ThreadCalls {
         Carrier.current().process().defaultHandler = handler;
     }
 
+    @Intercept.Body("java.lang.Thread.getDefaultUncaughtExceptionHandler")
+    public static Thread.UncaughtExceptionHandler defaultHandler() {
+        Carrier.current().dependsOnProcess();
+        return Carrier.current().process().defaultHandler;
+    }
+
     /** Returns true if the calling thread runs a node's code, and the given thread is another thread. */
     public static boolean isOther(Thread thread) {
         return thread != Thread.currentThread() && runsNode();
