@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 
@@ -17,6 +18,8 @@ final class CommonPool extends ForkJoinPool {
 
     CommonPool(SimulatedProcess process) {
         super(PARALLELISM, pool -> newThread(pool, process), null, false);
+        // The real common pool has no number.
+        process.statics.giveBack("ForkJoinPool");
         this.process = process;
         plain = new Pool(process, new Pool.Kind(NAME, PARALLELISM, true));
     }

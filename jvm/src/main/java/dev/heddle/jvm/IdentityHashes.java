@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.jvm.rewriting.Intercept;
+import java.util.HashSet;
 
 /**
  * Makes identity hashes, and so the order of a {@link HashSet}, follow from the seed.
@@ -68,8 +69,16 @@ public final class IdentityHashes {
 
     /** The header of a locked object cannot be written, so an object that may be hashed later gets its hash now. */
     static void beforeLocking(Object object) {
-        if (lacksHash(object) && !object.getClass().getModule().isNamed()) {
+        if (lacksHash(object) && (object instanceof Thread || !object.getClass().getModule().isNamed())) {
             assignNext(object, false);
+        }
+    }
+
+    /** Java 17 locks a thread in a synchronized method, which cannot be intercepted. */
+    @Intercept.BeforeCall("java.lang.Thread.start")
+    public static void beforeStart(Thread thread) {
+        if (ThreadCalls.runsNode()) {
+            beforeLocking(thread);
         }
     }
 

@@ -1,8 +1,16 @@
 package dev.heddle.jvm;
 
 import dev.heddle.jvm.rewriting.Intercept;
+import java.nio.channels.AsynchronousFileChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** The pools that the JDK keeps for the whole JVM. In a simulation, each process has its own. */
 public final class PoolCalls {
@@ -36,16 +44,53 @@ public final class PoolCalls {
         return SimulatedThread.current() == null ? real : 4 * CommonPool.PARALLELISM;
     }
 
-    /** The timeouts of {@link CompletableFuture}, before Java 25 moved them to the common pool. */
-    @Intercept.Read("java.util.concurrent.CompletableFuture$Delayer.delayer?")
-    public static Object delayer(Object real) {
-        SimulatedThread thread = SimulatedThread.current();
-        return thread == null ? real : thread.process.singleton("delayer", () -> {
+    /** The JDKs implement the timeouts of futures in different ways, which would take different steps. */
+    @Intercept.Body("java.util.concurrent.CompletableFuture.orTimeout")
+    public static Object orTimeout(CompletableFuture<?> future, long time, TimeUnit unit) {
+        return unlessDone(future, () -> future.completeExceptionally(new TimeoutException()), unit.toNanos(time));
+    }
+
+    @Intercept.Body("java.util.concurrent.CompletableFuture.completeOnTimeout")
+    public static Object completeOnTimeout(CompletableFuture<Object> future, Object value, long time, TimeUnit unit) {
+        return unlessDone(future, () -> future.complete(value), unit.toNanos(time));
+    }
+
+    private static Object unlessDone(CompletableFuture<?> future, Runnable action, long nanos) {
+        if (!future.isDone()) {
+            Future<?> timeout = delayer().schedule(action, nanos, TimeUnit.NANOSECONDS);
+            future.whenComplete((result, thrown) -> timeout.cancel(false));
+        }
+        return future;
+    }
+
+    @Intercept.Body("java.util.concurrent.CompletableFuture.delayedExecutor")
+    public static Executor delayedExecutor(long time, TimeUnit unit) {
+        return delayedExecutor(time, unit, task -> ForkJoinPool.commonPool().execute(task));
+    }
+
+    @Intercept.Body("java.util.concurrent.CompletableFuture.delayedExecutor")
+    public static Executor delayedExecutor(long time, TimeUnit unit, Executor executor) {
+        long nanos = unit.toNanos(time);
+        return task -> delayer().schedule(() -> executor.execute(task), nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private static ScheduledThreadPoolExecutor delayer() {
+        if (!ThreadCalls.runsNode()) {
+            throw OutsideCalls.refusal("delayed a task", "delay it in a node, which has its own threads");
+        }
+        return SimulatedProcess.current().singleton("delayer", () -> {
             ScheduledThreadPoolExecutor delayer =
                     new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "CompletableFutureDelayScheduler"));
             delayer.setRemoveOnCancelPolicy(true);
             return delayer;
         });
+    }
+
+    /** The threads of {@link AsynchronousFileChannel}s, except on Windows. */
+    @Intercept.Read("sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor?")
+    public static Object fileThreads(Object real) {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread == null ? real : thread.process.singleton("files", Executors::newCachedThreadPool);
     }
 
     @Intercept.BeforeBody("java.util.concurrent.ThreadPoolExecutor.runWorker")

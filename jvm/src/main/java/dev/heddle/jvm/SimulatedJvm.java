@@ -125,6 +125,8 @@ public final class SimulatedJvm {
         Thread thread = Thread.currentThread();
         Carrier known = Carrier.of(thread);
         Carrier carrier = known == null ? Carrier.add(thread, this) : known;
+        // Workers borrow whichever thread is idle, so all these threads look alike.
+        IdentityHashes.assign(thread, 1);
         SimulatedJvm outerJvm = carrier.jvm;
         SimulatedThread outer = carrier.running;
         ClassLoader outerLoader = thread.getContextClassLoader();

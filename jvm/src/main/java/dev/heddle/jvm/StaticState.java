@@ -65,6 +65,11 @@ public final class StaticState {
         return counters.merge(counter, 1, Integer::sum) - 1;
     }
 
+    /** Undoes the last call of {@link #next}. */
+    void giveBack(String counter) {
+        counters.merge(counter, -1, Integer::sum);
+    }
+
     /** Returns the id of a thread or worker. Ids are given out in the order in which the application asks for them. */
     long threadId(Object thread) {
         return threadIds.computeIfAbsent(thread, unknown -> threadIds.size() + 2L);

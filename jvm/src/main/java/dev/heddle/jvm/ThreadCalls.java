@@ -9,6 +9,9 @@ import java.util.concurrent.ForkJoinWorkerThread;
 
 /** The life of a thread: start, interrupt and end, and the properties that other threads can see. */
 public final class ThreadCalls {
+    /** The flag of this name in {@link Thread}. */
+    private static final int NO_INHERIT_THREAD_LOCALS = 1 << 2;
+
     private ThreadCalls() {}
 
     @Intercept.Call(value = "java.lang.Thread.start0", by = Intercept.Callers.JDK)
@@ -118,7 +121,7 @@ public final class ThreadCalls {
         return runsNode() && SimulatedThread.on(target) != null;
     }
 
-    @Intercept.Body(value = "java.lang.Thread.getState", when = "isKnown")
+    @Intercept.Body(value = "java.lang.Thread.getState|java.lang.Thread.threadState", when = "isKnown")
     public static Thread.State state(Thread target) {
         SimulatedThread thread = SimulatedThread.on(target);
         return switch (thread.state) {
@@ -162,9 +165,9 @@ public final class ThreadCalls {
     }
 
     /** Only one thread runs at a time, so a virtual thread can be an ordinary thread. */
-    @Intercept.Body(value = "java.lang.ThreadBuilders.newVirtualThread?", when = "runsNode")
+    @Intercept.Body("java.lang.ThreadBuilders.newVirtualThread?")
     public static Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
-        return new Virtual(task, name == null ? "" : name);
+        return new Virtual(task, name == null ? "" : name, (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);
     }
 
     @Intercept.Call(value = "java.lang.Thread.isVirtual", by = Intercept.Callers.CODE_UNDER_TEST)
@@ -173,8 +176,8 @@ public final class ThreadCalls {
     }
 
     private static final class Virtual extends Thread {
-        Virtual(Runnable task, String name) {
-            super(task, name);
+        Virtual(Runnable task, String name, boolean inheritsThreadLocals) {
+            super(null, task, name, 0, inheritsThreadLocals);
             setDaemon(true);
         }
     }

@@ -52,6 +52,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         for (Interception one : handlers.all()) {
             if (one.callers() == Intercept.Callers.JDK && one.kind() != Interception.Kind.CALL) {
                 owners.add(one.owner());
+                // A class may keep a static field in a nested class, which it initializes on first use.
+                owners.add(one.owner().replaceFirst("\\$.*", ""));
             }
         }
     }
