@@ -21,6 +21,8 @@ public final class Agent {
 
     private static Instrumentation jvm;
     private static volatile boolean installed;
+    /** The reason why the installation has failed, or null. A second attempt would find a half rewritten JDK. */
+    private static IllegalStateException failure;
 
     private Agent() {}
 
@@ -40,13 +42,24 @@ public final class Agent {
      * @throws IllegalStateException if that is not possible; the message tells the user what to do
      */
     public static synchronized void install() {
-        if (installed) {
-            return;
+        if (!installed && failure == null) {
+            try {
+                rewriteJdk();
+            } catch (IllegalStateException e) {
+                failure = e;
+            }
         }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private static void rewriteJdk() {
         jvm = jvm == null ? attach() : jvm;
         Set<Module> heddle = Set.of(Agent.class.getModule());
         jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
                 Map.of("java.lang", heddle), Set.of(), Map.of());
+        findFields();
         loadWhatClassLoadingCalls();
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
@@ -67,6 +80,15 @@ public final class Agent {
         }
     }
 
+    /** Initializes the classes that look up fields of the JDK, so that a missing field is noticed at once. */
+    private static void findFields() {
+        try {
+            initialize(Carrier.class, DeadlockDetector.class, RandomCalls.class, RealThread.class);
+        } catch (ExceptionInInitializerError e) {
+            throw e.getCause() instanceof IllegalStateException missing ? missing : new IllegalStateException(e);
+        }
+    }
+
     /** Class loaders hash objects and take locks. The handlers of both must not need a class loader in turn. */
     private static void loadWhatClassLoadingCalls() {
         IdentityHashes.beforeHashCode(new Object());
@@ -77,8 +99,12 @@ public final class Agent {
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
         SettingCalls.hasLocale();
+        initialize(SimulatedThread.class, SimulatedJvm.class);
+    }
+
+    private static void initialize(Class<?>... types) {
         try {
-            for (Class<?> type : List.of(SimulatedThread.class, SimulatedJvm.class)) {
+            for (Class<?> type : types) {
                 MethodHandles.lookup().ensureInitialized(type);
             }
         } catch (IllegalAccessException e) {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * <p>Carriers are found through a table, because thread-local variables belong to the application.
  */
 final class Carrier {
-    private static final long ID = Memory.UNSAFE.objectFieldOffset(Thread.class, "tid");
+    private static final long ID = Memory.offset(Thread.class, "tid");
     private static final Entry[] TABLE = new Entry[1 << 12];
 
     final Thread thread;

@@ -15,8 +15,7 @@ import java.util.stream.Collectors;
 
 /** Finds threads that wait for each other, and pools whose threads all wait for work that needs one of them. */
 final class DeadlockDetector {
-    private static final long OWNER =
-            Memory.UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+    private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /** The virtual time for which a pool has to be stuck. Something other than its own work may free it before. */
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(60);
 

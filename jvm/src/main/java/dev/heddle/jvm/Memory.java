@@ -1,11 +1,25 @@
 package dev.heddle.jvm;
 
 import dev.heddle.jvm.rewriting.Forwarding;
+import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.lang.invoke.MethodHandles;
 
 /** The methods of the JDK's internal {@code Unsafe} that Heddle needs. Available once the agent is installed. */
 interface Memory {
     Memory UNSAFE = Forwarding.toUnsafe(Memory.class, MethodHandles.lookup());
+
+    /**
+     * Returns the position of a field of the JDK in its objects.
+     *
+     * @throws IllegalStateException if this JDK has no such field
+     */
+    static long offset(Class<?> type, String field) {
+        try {
+            return UNSAFE.objectFieldOffset(type, field);
+        } catch (InternalError absent) {
+            throw JdkRewriter.lacks(type.getName() + "." + field);
+        }
+    }
 
     long objectFieldOffset(Class<?> type, String field);
 

@@ -2,13 +2,17 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.jvm.rewriting.Intercept;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The random generators. In a simulation, those without a seed draw from the generator of the running node. */
 public final class RandomCalls {
-    private static final long SEED = Memory.UNSAFE.objectFieldOffset(Random.class, "seed");
+    private static final long SEED = Memory.offset(Random.class, "seed");
     /** The seed that marks a {@link Random} that was created without one. */
     private static final long UNSEEDED = 0x4EDD1E5EED5L;
     private static final Random NODES = new Random(UNSEEDED);

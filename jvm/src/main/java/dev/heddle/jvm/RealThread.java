@@ -7,9 +7,9 @@ import java.lang.reflect.Method;
 /** The real thread beneath a {@link SimulatedThread}. */
 final class RealThread implements ExecutionThreads.Waiter {
     private static final Memory UNSAFE = Memory.UNSAFE;
-    private static final long LOCALS = UNSAFE.objectFieldOffset(Thread.class, "threadLocals");
-    private static final long INHERITABLE = UNSAFE.objectFieldOffset(Thread.class, "inheritableThreadLocals");
-    private static final long INTERRUPTED = UNSAFE.objectFieldOffset(Thread.class, "interrupted");
+    private static final long LOCALS = Memory.offset(Thread.class, "threadLocals");
+    private static final long INHERITABLE = Memory.offset(Thread.class, "inheritableThreadLocals");
+    private static final long INTERRUPTED = Memory.offset(Thread.class, "interrupted");
     private static final Method START = method(Thread.class, "start0");
     /** Null if thread groups do not keep their threads, as from Java 19 on. */
     private static final Method START_FAILED = method(ThreadGroup.class, "threadStartFailed", Thread.class);

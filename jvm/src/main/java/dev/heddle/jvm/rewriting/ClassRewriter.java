@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
@@ -78,8 +77,7 @@ public final class ClassRewriter implements Opcodes {
 
     /** @param reduced the detail of the methods that were too large, by their names and descriptors */
     private byte[] rewrite(byte[] bytes, Map<String, Detail> reduced, Detail others) {
-        ClassNode type = new ClassNode();
-        new ClassReader(bytes).accept(type, 0);
+        ClassNode type = Code.read(bytes, 0);
         if ((type.version & 0xFFFF) < V1_5) {
             // Older classes cannot have classes as constants.
             type.version = V1_5;

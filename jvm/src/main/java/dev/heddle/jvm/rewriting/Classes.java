@@ -33,11 +33,9 @@ public final class Classes {
         Optional<ClassNode> known = outlines.get(name);
         if (known == null) {
             byte[] read = bytes.apply(name);
-            ClassNode type = read == null ? null : new ClassNode();
-            if (type != null) {
-                new ClassReader(read).accept(type, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-            }
-            known = Optional.ofNullable(type);
+            known = read == null
+                    ? Optional.empty()
+                    : Optional.of(Code.read(read, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG));
             outlines.put(name, known);
         }
         return known.orElse(null);

@@ -1,10 +1,12 @@
 package dev.heddle.jvm.rewriting;
 
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -22,8 +24,24 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Builds and inserts sequences of instructions. */
 final class Code implements Opcodes {
     private static final Type OBJECT = Type.getType(Object.class);
+    /** The position of the minor and the major version in a class file. */
+    private static final int VERSION_OFFSET = 4;
 
     private Code() {}
+
+    /**
+     * Parses a class of any version. ASM refuses versions that are newer than itself, and the dependencies of a user's
+     * project may select an old ASM.
+     */
+    static ClassNode read(byte[] bytes, int options) {
+        ByteBuffer copy = ByteBuffer.wrap(bytes.clone());
+        int version = copy.getInt(VERSION_OFFSET);
+        copy.putInt(VERSION_OFFSET, V17);
+        ClassNode type = new ClassNode();
+        new ClassReader(copy.array()).accept(type, options);
+        type.version = version;
+        return type;
+    }
 
     static InsnList of(AbstractInsnNode... instructions) {
         InsnList list = new InsnList();

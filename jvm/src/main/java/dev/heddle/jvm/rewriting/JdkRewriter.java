@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -46,7 +45,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     private final Set<String> owners = new HashSet<>();
     private volatile Throwable failure;
 
-    private JdkRewriter(Handlers handlers) {
+    JdkRewriter(Handlers handlers) {
         this.handlers = handlers;
         callSites = new CallSites(handlers, null, Forwarding::callThroughBridge);
         for (Interception one : handlers.all()) {
@@ -79,7 +78,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private void rewriteLoadedClasses(Instrumentation jvm) throws UnmodifiableClassException {
+    void rewriteLoadedClasses(Instrumentation jvm) throws UnmodifiableClassException {
         for (String owner : owners) {
             load(owner);
         }
@@ -96,10 +95,15 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
         for (Interception one : handlers.all()) {
             if (one.required() != null && !callSites.matched().contains(one.required())) {
-                throw new IllegalStateException("Heddle does not fit Java " + Runtime.version() + ", which has no "
-                        + one.required() + "; use an older JDK, from 17 on");
+                throw lacks(one.required().replace("|", " or "));
             }
         }
+    }
+
+    /** Returns the exception for a member that Heddle needs and this JDK does not have. */
+    public static IllegalStateException lacks(String member) {
+        return new IllegalStateException("Heddle does not fit Java " + Runtime.version() + ", which has no " + member
+                + "; use an older JDK, from 17 on");
     }
 
     /** Loads a class of the JDK, if this version has it, so that a missing member is noticed at once. */
@@ -134,9 +138,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     private byte[] rewrite(byte[] bytes) {
-        ClassReader reader = new ClassReader(bytes);
-        ClassNode type = new ClassNode();
-        reader.accept(type, 0);
+        ClassNode type = Code.read(bytes, 0);
         boolean caller = isCaller(type.name);
         for (MethodNode method : type.methods) {
             // An initializer runs once, so it must not keep anything that belongs to one process.
@@ -151,7 +153,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 interceptBody(type, method);
             }
         }
-        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
     }
