@@ -61,7 +61,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return false;
     }
 
-    /** Returns true while the actors of a crashed node are being stopped. */
+    /** Returns true while failures of Akka's own actors only follow from the end of their node. */
     public boolean isStopping() {
         return false;
     }

@@ -38,13 +38,14 @@ final class FailureReports {
 
     /**
      * Reports the failure of one of Akka's own actors, such as a journal, because nodes that need it would wait
-     * forever. If the actor cannot start, the configuration is wrong. A later failure counts as a failure of the node
-     * that the actor works for.
+     * forever. If the actor cannot start although no fault has happened, the configuration is wrong. Any other failure
+     * counts as a failure of the node that the actor works for.
      */
     private void systemActorFailed(ActorCell actor, Throwable thrown) {
         String name = host.nameOf("", ActorHost.pathOf(actor));
-        Endpoint user = host.system() == null ? null : port.running();
-        if (user == null || thrown instanceof ActorInitializationException) {
+        Endpoint user = port.running();
+        boolean atStart = host.system() == null || thrown instanceof ActorInitializationException;
+        if (user == null || atStart && port.faultFree()) {
             throw HookError.threw("the system actor " + name, root(thrown),
                     "correct its class or its configuration: actors that need it would wait forever");
         }
@@ -53,7 +54,7 @@ final class FailureReports {
 
     /** Reports an unhandled exception, unless the node is down. */
     private void failed(Endpoint actor, Throwable thrown) {
-        if (actor.node().up() && !host.isStopping()) {
+        if (actor.node().up()) {
             UncontrolledBehavior noCluster = NoClusterException.uncontrolled(actor.name(), thrown);
             if (noCluster != null) {
                 port.uncontrolled(noCluster);

@@ -15,11 +15,16 @@ final class MainThread {
 
     private final NodeHost host;
     private final IntFunction<Object> application;
+    private final Runnable restart;
     private final Port port;
     private boolean ended;
 
-    /** @param application the start-up code of a node, by the node's number from 1 */
-    MainThread(NodeHost host, IntFunction<Object> application) {
+    /**
+     * @param application the start-up code of a node, by the node's number from 1
+     * @param restart starts the process again after a while
+     */
+    MainThread(NodeHost host, IntFunction<Object> application, Runnable restart) {
+        this.restart = restart;
         this.host = host;
         this.application = application;
         port = host.jvm().port();
@@ -36,7 +41,10 @@ final class MainThread {
         } catch (PowerLoss | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (!isFirstStart()) {
+            if (host.isStopping()) {
+                restart.run();
+                return;
+            } else if (!isFirstStart()) {
                 throw thrown;
             }
             String output = lastWords("");
@@ -48,6 +56,7 @@ final class MainThread {
             throw HookError.wrong("the application on " + host.name(),
                     "started no actor system" + lastWords("; ") + "; create one in its main method");
         }
+        host.hasStarted();
         host.wire.listen();
         if (started instanceof akka.actor.typed.ActorRef<?> typed) {
             host.reception.open(Adapter.toClassic(typed), true);

@@ -50,6 +50,7 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
     private final List<Running> actors = new ArrayList<>();
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
+    private boolean starting = true;
 
     /** The world outside of a process. */
     interface Environment {
@@ -113,6 +114,20 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
     @Override
     protected String responseText(Object message) {
         return ScenarioSystem.responseText(environment.definition().commands(), message);
+    }
+
+    /**
+     * Returns true if the node has left its cluster, or was paused during its start, which lets timeouts expire. In
+     * both cases it is going to start again.
+     */
+    @Override
+    public boolean isStopping() {
+        return starting && machine.node.wasPaused() || system() != null && Cluster.get(system()).isTerminated();
+    }
+
+    /** Called when the main method has returned. */
+    void hasStarted() {
+        starting = false;
     }
 
     /** Records an actor that the application started with {@code systemActorOf}. */

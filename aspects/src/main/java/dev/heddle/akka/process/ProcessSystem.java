@@ -55,7 +55,7 @@ public final class ProcessSystem extends ScenarioSystem {
         long seed = world.port().random().nextLong();
         SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
         NodeHost host = new NodeHost(machines.get(node.index()), process, environment);
-        MainThread main = new MainThread(host, definition.application());
+        MainThread main = new MainThread(host, definition.application(), () -> orchestrator.restart(node));
         hosts.set(node.index(), host);
         node.handle((NodeProcess) () -> orchestrator.shutDown(host));
         process.onExit(status -> {

@@ -17,6 +17,7 @@ public final class Node {
     private long tearing;
     /** The time until which the node handles nothing. */
     long pausedUntilNanos;
+    boolean wasPaused;
     /** The additional time of the next call to a database or service. */
     long slowCallNanos;
     /** The period in which some work on the node has been waiting for a thread without a break. */
@@ -42,6 +43,11 @@ public final class Node {
     /** Returns the endpoint of the top-level actor. */
     public Endpoint endpoint() {
         return endpoint;
+    }
+
+    /** Returns true if the node has been paused since its last start. */
+    public boolean wasPaused() {
+        return wasPaused;
     }
 
     /** Returns the number of starts: 0 before the boot, 1 after it. */
@@ -113,6 +119,7 @@ public final class Node {
         reserved = false;
         handle = null;
         pausedUntilNanos = 0;
+        wasPaused = false;
         slowCallNanos = 0;
         busyUntilNanos = 0;
         skewNanos = 0;
@@ -126,6 +133,7 @@ public final class Node {
         incarnation++;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
+        wasPaused = false;
         // Counter 0 is free, because the node's random numbers start at 1.
         tearing = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();

@@ -125,6 +125,7 @@ public final class SimulatedTime {
     /** Pauses a node until the given time. Its clocks keep running. */
     public void pause(Node node, long untilNanos) {
         node.pausedUntilNanos = Math.max(node.pausedUntilNanos, untilNanos);
+        node.wasPaused = true;
     }
 
     /** Returns true if any node has called a database or service in this execution. */

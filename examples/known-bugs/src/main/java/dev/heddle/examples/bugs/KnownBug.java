@@ -2,6 +2,7 @@ package dev.heddle.examples.bugs;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A bug in released versions of Akka or Pekko.
@@ -27,6 +28,7 @@ record KnownBug(String report, String scenario, String affected, String unaffect
             new KnownBug("akka 30391", "LostMajority", BEFORE_FIXES, NEW, Map.of()),
             new KnownBug("akka 31715", "KeptLease", NEW, null, Map.of()),
             new KnownBug("akka 32794", "TwoCrashes", NEW, null, Map.of()),
+            new KnownBug("akka 32959", "StaleStoreAnswer", NEW, null, Map.of()),
             new KnownBug("not reported", "StoppedReceptionist", NEW, null, Map.of()));
 
     static final List<KnownBug> OF_ACTORS = List.of(
@@ -39,6 +41,9 @@ record KnownBug(String report, String scenario, String affected, String unaffect
             new KnownBug("akka 32437", "FailedStart", NEW, OLD, Map.of()),
             new KnownBug("pekko 2762", "RestartedProducer", NEW, NEW, Map.of(RestartedProducer.DELIVERED, "0")),
             new KnownBug("akka 32015", "NullMessage", NEW, null, Map.of()));
+
+    /** The scenarios whose bug is an exception. Others throw exceptions on purpose. */
+    static final Set<String> SHOWN_BY_EXCEPTION = Set.of("StaleStoreAnswer");
 
     private static KnownBug fixed(String report, String scenario) {
         return new KnownBug(report, scenario, OLD, NEW, Map.of());

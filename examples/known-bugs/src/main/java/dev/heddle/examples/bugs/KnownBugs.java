@@ -75,9 +75,9 @@ public final class KnownBugs {
         StrategyFactory strategies = Strategies.all().get(0);
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(target.preferences().timing())
                 .withLimits(target.preferences().limits());
-        // Some scenarios throw exceptions on purpose.
+        boolean byException = KnownBug.SHOWN_BY_EXCEPTION.contains(scenario);
         List<Invariant> invariants = target.invariants().stream()
-                .filter(invariant -> !invariant.id().equals("no-uncaught-exception")).toList();
+                .filter(invariant -> byException || !invariant.id().equals("no-uncaught-exception")).toList();
         try (Coordinator coordinator = new Coordinator(target, invariants, run)) {
             for (int i = 0; i < EXECUTIONS; i++) {
                 NumberedExecution execution = new NumberedExecution(SEED, i);

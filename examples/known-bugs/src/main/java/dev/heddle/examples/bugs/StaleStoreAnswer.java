@@ -25,7 +25,8 @@ final class StaleStoreAnswer {
         return Scenario.cluster(2, StaleStoreAnswer::region)
                 .clientsSend(rng -> new ShardingEnvelope<>("lamp" + rng.number(), "on"))
                 .config("akka.cluster.sharding { remember-entities = on, number-of-shards = 2 }")
-                .tolerates("pause");
+                .tolerates("pause")
+                .weight("pause", 0.3);
     }
 
     private static ActorRef<ShardingEnvelope<String>> region(ActorSystem<?> system) {
