@@ -44,8 +44,8 @@ final class FailureReports {
     private void systemActorFailed(ActorCell actor, Throwable thrown) {
         String name = host.nameOf("", ActorHost.pathOf(actor));
         Endpoint user = port.running();
-        boolean atStart = host.system() == null || thrown instanceof ActorInitializationException;
-        if (user == null || atStart && port.faultFree()) {
+        if (user == null || host.system() == null
+                || thrown instanceof ActorInitializationException && port.faultFree()) {
             throw HookError.threw("the system actor " + name, root(thrown),
                     "correct its class or its configuration: actors that need it would wait forever");
         }

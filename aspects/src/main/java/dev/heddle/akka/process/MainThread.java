@@ -68,7 +68,7 @@ final class MainThread {
 
     /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
     private boolean isFirstStart() {
-        return !ended && host.machine.node.incarnation() == 1 && port.faultFree();
+        return !ended && host.machine.node.incarnation() == 1 && (port.faultFree() || host.system() == null);
     }
 
     /** Called when the application calls {@link System#exit}. Refuses a failed start. */
