@@ -11,10 +11,14 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reports the failures of actors to the engine. */
 final class FailureReports {
     private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
+    /** A shard's store of remembered entities is late, or has stopped itself after too many timeouts. */
+    private static final Pattern SHARD_RESTARTS =
+            Pattern.compile("Async write timed out after .*|Remember entities store .* crashed");
 
     private final ActorHost host;
     private final Port port;
@@ -88,6 +92,6 @@ final class FailureReports {
     /** Returns true if a singleton manager or shard threw the exception to restart itself after a timeout. */
     private static boolean isRestart(Throwable thrown) {
         return thrown.getClass().getSimpleName().equals("ClusterSingletonManagerIsStuck")
-                || String.valueOf(thrown.getMessage()).startsWith("Async write timed out after ");
+                || SHARD_RESTARTS.matcher(String.valueOf(thrown.getMessage())).matches();
     }
 }
