@@ -224,6 +224,15 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- META-INF/NOTICE has its notice. The libraries for Windows serve only JVMs that lack jdk.attach. -->
+                  <artifact>net.bytebuddy:byte-buddy-agent</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                    <exclude>META-INF/NOTICE</exclude>
+                    <exclude>win32-*/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
