@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import net.bytebuddy.agent.ByteBuddyAgent;
+import net.bytebuddy.agent.Installer;
 
 /** Takes control of the running JVM, once. The JVM calls this class if Heddle's jar is its agent. */
 public final class Agent {
@@ -34,6 +35,8 @@ public final class Agent {
     /** Called by the JVM for {@code java -jar heddle.jar}. */
     public static synchronized void agentmain(String options, Instrumentation instrumentation) {
         jvm = instrumentation;
+        // Mockito looks there before it attaches an agent of its own.
+        Installer.premain(options, instrumentation);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.heddle.maven;
 
+import dev.heddle.jvm.AgentJar;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,10 +92,13 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
                 : lines.stream().takeWhile(line -> !line.startsWith(OWN_MESSAGE) || !line.contains(error)).toList();
     }
 
-    private ProcessBuilder builder(List<String> arguments) {
+    private ProcessBuilder builder(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OWN_FLAGS);
+        Path agent = Files.createTempFile("heddle-agent-", ".jar");
+        agent.toFile().deleteOnExit();
+        command.add(AgentJar.flag(agent));
         command.addAll(flags);
         command.add("-cp");
         command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));

@@ -12,8 +12,9 @@ class DependencyTest {
     @Test
     void thePluginDependsOnMavenTheEngineAndAReaderOfJsonOnly() {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
-                        "dev.heddle.maven..", "dev.heddle.harness..", "org.apache.maven..", "org.codehaus.plexus..",
-                        "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..", "javax.xml..", "java.."))
+                        "dev.heddle.maven..", "dev.heddle.harness..", "dev.heddle.jvm", "org.apache.maven..",
+                        "org.codehaus.plexus..", "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..",
+                        "javax.xml..", "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.runner.process;
 
+import dev.heddle.jvm.AgentJar;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
@@ -50,7 +51,9 @@ public final class FreshJvm {
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
         try {
-            List<String> command = command(mainClass, moreFlags, arguments);
+            List<String> flags = new ArrayList<>(moreFlags);
+            flags.add(AgentJar.flag(folder.resolve("agent.jar")));
+            List<String> command = command(mainClass, flags, arguments);
             Process process = new ProcessBuilder(command)
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile())

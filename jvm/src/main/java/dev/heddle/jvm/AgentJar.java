@@ -1,0 +1,27 @@
+package dev.heddle.jvm;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+
+/** The jar that starts the {@link Agent} in a child JVM. A JVM that has to attach it later is slower, and warns. */
+public final class AgentJar {
+    private AgentJar() {}
+
+    /**
+     * Writes the jar, and returns the flag that loads it. It holds only a manifest, because the child has Heddle on its
+     * class path, possibly as a folder.
+     */
+    public static String flag(Path file) throws IOException {
+        Manifest manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.putValue("Premain-Class", Agent.class.getName());
+        attributes.putValue("Can-Retransform-Classes", "true");
+        new JarOutputStream(Files.newOutputStream(file), manifest).close();
+        return "-javaagent:" + file.toAbsolutePath();
+    }
+}
