@@ -1,0 +1,77 @@
+package dev.heddle.jvm.rewriting;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.heddle.jvm.Instructions;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A JDK that lacks an intercepted member is refused. These tests do not change the running JVM. */
+class JdkRewriterTest {
+    static class Fits {
+        @Intercept.Body({"java.lang.Math.oldName|java.lang.Math.random", "java.lang.Math.newer?"})
+        public static double random() {
+            return 0;
+        }
+    }
+
+    static class LacksMethod {
+        @Intercept.BeforeBody("java.lang.Math.oldName|java.lang.Math.newName")
+        public static void before() {}
+    }
+
+    static class LacksParameter {
+        @Intercept.BeforeBody("java.lang.Math.random")
+        public static void before(int bound) {}
+    }
+
+    static class LacksField {
+        @Intercept.Read("java.lang.Math.absent")
+        public static int read(int real) {
+            return real;
+        }
+    }
+
+    static class LacksClass {
+        @Intercept.BeforeBody("java.lang.Absent.run")
+        public static void before() {}
+    }
+
+    /** Rewrites {@link Math} in a JVM that discards the result. */
+    private static void install(Class<?> intercepting) throws UnmodifiableClassException {
+        JdkRewriter rewriter = new JdkRewriter(new Handlers(Instructions.class, List.of(intercepting)));
+        InvocationHandler jvm = (proxy, method, arguments) -> switch (method.getName()) {
+            case "getAllLoadedClasses" -> new Class<?>[0];
+            case "retransformClasses" -> rewriter.transform(
+                    null, "java/lang/Math", null, null, Math.class.getResourceAsStream("Math.class").readAllBytes());
+            default -> null;
+        };
+        rewriter.rewriteLoadedClasses(
+                (Instrumentation) Proxy.newProxyInstance(null, new Class<?>[] {Instrumentation.class}, jvm));
+    }
+
+    private static void assertLacks(String member, Class<?> intercepting) {
+        assertEquals("Heddle does not fit Java " + Runtime.version() + ", which has no " + member
+                + "; use an older JDK, from 17 on",
+                assertThrows(IllegalStateException.class, () -> install(intercepting)).getMessage());
+    }
+
+    @Test
+    void aMissingMemberIsNamedInOneSentence() {
+        assertLacks("java.lang.Math.oldName or java.lang.Math.newName", LacksMethod.class);
+        assertLacks("java.lang.Math.random", LacksParameter.class);
+        assertLacks("java.lang.Math.absent", LacksField.class);
+        assertLacks("java.lang.Absent.run", LacksClass.class);
+    }
+
+    @Test
+    void oneOfSeveralNamesIsEnoughAndAnOptionalMemberMayBeMissing() {
+        assertDoesNotThrow(() -> install(Fits.class));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.heddle.jvm.testing;
+
+import dev.heddle.jvm.Agent;
+import dev.heddle.jvm.IdentityHashes;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.ClassRewriter;
+import dev.heddle.jvm.rewriting.Classes;
+import dev.heddle.jvm.rewriting.Scope;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+
+/** A class loader that rewrites the classes of one package as those of an application. */
+public final class RewritingLoader extends ClassLoader {
+    private static final String PACKAGE = "dev/heddle/programs/";
+
+    private final Map<String, byte[]> generated;
+    private final ClassRewriter rewriter;
+
+    /** @param generated more classes of the application, by their names with slashes */
+    public RewritingLoader(Map<String, byte[]> generated) {
+        super(RewritingLoader.class.getClassLoader());
+        this.generated = generated;
+        Agent.install();
+        rewriter = new ClassRewriter(Agent.HANDLERS, new Classes(this::bytes, this::scope));
+    }
+
+    private Scope scope(String name) {
+        return name.startsWith(PACKAGE) || generated.containsKey(name) ? Scope.APPLICATION : Scope.JDK;
+    }
+
+    private byte[] bytes(String name) {
+        try (InputStream in = getResourceAsStream(name + ".class")) {
+            return in == null ? generated.get(name) : in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        Class<?> own = SimulatedJvm.outside(() -> define(name));
+        return own != null ? own : getParent().loadClass(name);
+    }
+
+    private Class<?> define(String name) {
+        Class<?> loaded = findLoadedClass(name);
+        if (loaded == null && scope(name.replace('.', '/')) == Scope.APPLICATION) {
+            byte[] bytes = rewriter.rewrite(bytes(name.replace('.', '/')));
+            loaded = defineClass(name, bytes, 0, bytes.length);
+            IdentityHashes.assignByName(loaded);
+        }
+        return loaded;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.heddle.jvm.testing;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.ScheduleReplay;
+import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.strategy.WithPreemptions;
+import dev.heddle.harness.world.TargetSystem;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * A target without actors: each node is a process that runs the same program.
+ *
+ * <p>The result of an execution is its <i>story</i>: a line for each {@linkplain #note note} of the program, and for
+ * each exception, deadlock or refusal.
+ */
+public final class Simulation implements Target {
+    private static final String END = "at 600s end";
+
+    private final Program main;
+    private final List<String> nodes;
+    private final List<String> events = new ArrayList<>();
+    private boolean preempts;
+    private boolean traces;
+
+    /** The code of a thread. */
+    @FunctionalInterface
+    public interface Program {
+        void run() throws Exception;
+    }
+
+    /** Creates a simulation of one node. */
+    public Simulation(Program main) {
+        this(1, main);
+    }
+
+    public Simulation(int nodes, Program main) {
+        this.main = main;
+        this.nodes = IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList();
+    }
+
+    /** Adds lines of a schedule, such as {@code at 1s crash n1}. */
+    public Simulation with(String... lines) {
+        events.addAll(List.of(lines));
+        return this;
+    }
+
+    /** Preempts the program at random places, as a search does. */
+    public Simulation withPreemptions() {
+        preempts = true;
+        return this;
+    }
+
+    /** Adds each step to the story, with its exact time. */
+    public Simulation withSteps() {
+        traces = true;
+        return this;
+    }
+
+    /** Returns the story of a program on one node, which must be the same for several seeds. */
+    public static String story(Program main) {
+        return new Simulation(main).story();
+    }
+
+    /** Returns the story, which must be the same for several seeds. */
+    public String story() {
+        Set<String> stories = distinctStories(3);
+        assertEquals(1, stories.size(), stories::toString);
+        return stories.iterator().next();
+    }
+
+    /** Returns the different stories of the seeds from 1 to {@code seeds}. */
+    public Set<String> distinctStories(int seeds) {
+        return new TreeSet<>(stories(LongStream.rangeClosed(1, seeds).toArray()));
+    }
+
+    /** Runs one execution for each seed, in the same simulated JVM. */
+    public List<String> stories(long... seeds) {
+        RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED).withMaxDeliveries(100_000);
+        try (Coordinator coordinator = new Coordinator(this, List.of(), options)) {
+            return LongStream.of(seeds).mapToObj(seed -> run(coordinator, seed)).toList();
+        }
+    }
+
+    private String run(Coordinator coordinator, long seed) {
+        Strategy replay = ScheduleReplay.strict(
+                Stream.concat(events.stream(), Stream.of(END)).map(Faults.VOCABULARY::parse).toList());
+        Story story = new Story(traces);
+        Outcome outcome = coordinator.run(seed, preempts ? new WithPreemptions(replay, new Rng(seed)) : replay, story);
+        if (outcome instanceof Outcome.Rejected rejected) {
+            story.lines.add("refused: " + rejected.uncontrolled().what());
+        }
+        return String.join("\n", story.lines);
+    }
+
+    /** Adds a line to the story. */
+    public static void note(Object text) {
+        SimulatedThread thread = SimulatedThread.current();
+        thread.process().jvm().port().log().add(thread.owner(), Story.NOTE, String.valueOf(text));
+    }
+
+    /** Adds a line to the story that ends with the virtual time, in whole seconds. */
+    public static void noteTime(Object text) {
+        long nanos = SimulatedProcess.current().jvm().port().nowNanos() - World.EPOCH_NANOS;
+        note(text + " at " + NANOSECONDS.toSeconds(nanos) + "s");
+    }
+
+    /** Starts a thread. */
+    public static Thread start(String name, Program code) {
+        Thread thread = new Thread(unchecked(code), name);
+        thread.start();
+        return thread;
+    }
+
+    /** Returns a task that passes on checked exceptions as they are. */
+    public static Runnable unchecked(Program code) {
+        return () -> Simulation.<RuntimeException>runUnchecked(code);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> void runUnchecked(Program code) throws E {
+        try {
+            code.run();
+        } catch (Exception e) {
+            throw (E) e;
+        }
+    }
+
+    @Override
+    public List<String> nodes() {
+        return nodes;
+    }
+
+    @Override
+    public List<Invariant> invariants() {
+        return List.of();
+    }
+
+    @Override
+    public TargetSystem open(World world) {
+        return new Processes(world, unchecked(main), main.getClass().getClassLoader());
+    }
+}

@@ -1,0 +1,138 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TimerTask;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The JDK's pools and timers belong to a process, and run in virtual time. */
+@ExtendWith(Rewritten.class)
+class ExecutorTest {
+    private static void sleepOn(Executor executor, int tasks) {
+        for (int i = 0; i < tasks; i++) {
+            executor.execute(Simulation.unchecked(() -> {
+                Thread.sleep(2_000);
+                noteTime("done");
+            }));
+        }
+    }
+
+    @Test
+    void aPoolHasItsSize() {
+        String threeAtOnce = "done at 2s\ndone at 2s\ndone at 2s\ndone at 4s";
+        assertEquals(threeAtOnce, story(() -> sleepOn(Executors.newFixedThreadPool(3), 4)));
+        assertEquals(threeAtOnce, story(() -> sleepOn(new ForkJoinPool(3), 4)));
+        assertEquals(threeAtOnce, story(() -> sleepOn(ForkJoinPool.commonPool(), 4)));
+    }
+
+    @Test
+    void everyMachineHasFourProcessors() {
+        assertEquals("4 3 4", story(() -> note(Runtime.getRuntime().availableProcessors() + " "
+                + ForkJoinPool.getCommonPoolParallelism() + " " + new ForkJoinPool().getParallelism())));
+    }
+
+    @Test
+    void scheduledTasksRunWhenTheyAreDue() {
+        assertEquals("tick at 1s\ntick at 4s\ntimer at 5s\ntick at 7s", story(() -> {
+            ScheduledExecutorService pool = Executors.newScheduledThreadPool(2);
+            Future<?> ticks = pool.scheduleAtFixedRate(() -> noteTime("tick"), 1, 3, SECONDS);
+            pool.schedule(() -> ticks.cancel(false), 8, SECONDS);
+            new java.util.Timer().schedule(new TimerTask() {
+                @Override
+                public void run() {
+                    noteTime("timer");
+                }
+            }, 5_000);
+        }));
+    }
+
+    @Test
+    void theTimeoutsOfFuturesUseVirtualTime() {
+        assertEquals("TimeoutException at 1s\ndefault at 2s\nlater at 3s\nin time at 3s", story(() -> {
+            new CompletableFuture<>().orTimeout(1, SECONDS)
+                    .whenComplete((result, thrown) -> noteTime(thrown.getClass().getSimpleName()));
+            new CompletableFuture<>().completeOnTimeout("default", 2, SECONDS).thenAccept(Simulation::noteTime);
+            noteTime(CompletableFuture.supplyAsync(() -> {
+                noteTime("later");
+                return "in time";
+            }, CompletableFuture.delayedExecutor(3, SECONDS)).orTimeout(4, SECONDS).join());
+        }));
+    }
+
+    @Test
+    void parallelStreamsUseSeveralThreadsAndFollowTheSeed() {
+        Simulation simulation = new Simulation(() -> {
+            Set<String> threads = new ConcurrentSkipListSet<>();
+            note(IntStream.range(0, 16).parallel().peek(i -> {
+                threads.add(Thread.currentThread().getName());
+                LockSupport.parkNanos(SECONDS.toNanos(1));
+            }).sum() + " by " + threads.size());
+        });
+        assertEquals("120 by 4", simulation.story());
+        List<String> stories = simulation.withSteps().stories(1, 2, 1);
+        assertEquals(stories.get(0), stories.get(2));
+    }
+
+    @Test
+    void asynchronousFilesUseTheThreadsOfTheirProcess(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("data"), "four");
+        assertEquals("4\n4", new Simulation(2, () -> {
+            try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(file)) {
+                note(channel.read(ByteBuffer.allocate(8), 0).get());
+            }
+        }).story());
+    }
+
+    /** The expected steps were recorded on Java 17. Other JDKs must take the same steps at the same times. */
+    @Test
+    void theStepsAreTheSameOnEveryJdk() {
+        assertEquals("""
+                0 boot n1
+                78000 run n1/CompletableFutureDelayScheduler start#1
+                1000000000 fire n1/CompletableFutureDelayScheduler wake-up #1
+                1000081000 run n1/CompletableFutureDelayScheduler Future#1
+                1000085000 run n1 resume#1
+                7
+                2000000000 fire n1/CompletableFutureDelayScheduler wake-up #2
+                2000003000 run n1/pool-1-thread-1 start#1
+                2000007000 run n1 resume#2
+                slow
+                2000009000 run n1/pool-1-thread-1 resume#1
+                2000019000 run n1 resume#3
+                true
+                6000085000 fire n1/CompletableFutureDelayScheduler wake-up #3""", new Simulation(() -> {
+            ExecutorService pool = Executors.newCachedThreadPool();
+            CompletableFuture<String> slow = CompletableFuture.supplyAsync(
+                    () -> "slow", CompletableFuture.delayedExecutor(2, SECONDS, pool));
+            note(slow.copy().completeOnTimeout("default", 1, SECONDS).thenApplyAsync(String::length).get());
+            note(slow.orTimeout(5, SECONDS).get());
+            pool.shutdown();
+            note(pool.awaitTermination(1, SECONDS));
+        }).withSteps().stories(1).get(0));
+    }
+}

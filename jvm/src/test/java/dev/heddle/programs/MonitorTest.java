@@ -1,0 +1,178 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The locks of {@code synchronized}, with {@code wait} and {@code notify}. */
+@ExtendWith(Rewritten.class)
+class MonitorTest {
+    private static synchronized void holdClass() throws InterruptedException {
+        holdAnything();
+    }
+
+    private synchronized void holdThis() throws InterruptedException {
+        holdAnything();
+    }
+
+    private synchronized void throwInside() {
+        throw new IllegalStateException();
+    }
+
+    private static void holdAnything() throws InterruptedException {
+        noteTime("in");
+        Thread.sleep(2_000);
+    }
+
+    private static void twice(Simulation.Program code) {
+        start("a", code);
+        start("b", code);
+    }
+
+    @Test
+    void aWaitingHolderExcludesOthers() {
+        String oneAfterTheOther = "in at 0s\nin at 2s";
+        assertEquals(oneAfterTheOther, story(() -> twice(this::holdThis)));
+        assertEquals(oneAfterTheOther, story(() -> twice(MonitorTest::holdClass)));
+        assertEquals(oneAfterTheOther, story(() -> twice(() -> {
+            synchronized (this) {
+                holdThis();
+            }
+        })));
+    }
+
+    @Test
+    void theLocksOfTheJdksCollectionsCountToo() {
+        List<Supplier<Map<String, String>>> maps = List.of(
+                ConcurrentHashMap::new, () -> Collections.synchronizedMap(new HashMap<>()));
+        for (Supplier<Map<String, String>> factory : maps) {
+            assertEquals("in at 0s\nvalue at 2s\nvalue at 2s", story(() -> {
+                Map<String, String> map = factory.get();
+                twice(() -> noteTime(map.computeIfAbsent("key", key -> {
+                    Simulation.unchecked(MonitorTest::holdAnything).run();
+                    return "value";
+                })));
+            }));
+        }
+    }
+
+    @Test
+    void aReleasedLockIsFreeWhileItsLastHolderWaits() {
+        assertEquals("in at 0s", story(() -> {
+            assertThrows(IllegalStateException.class, this::throwInside);
+            start("other", this::holdThis);
+            Thread.sleep(5_000);
+        }));
+    }
+
+    @Test
+    void aThreadHoldsManyLocks() {
+        assertEquals("in at 0s\nin at 2s", story(() -> twice(() -> {
+            synchronized (this) {
+                nest(100);
+            }
+        })));
+    }
+
+    private static void nest(int depth) throws InterruptedException {
+        synchronized (new Object()) {
+            if (depth == 0) {
+                holdAnything();
+            } else {
+                nest(depth - 1);
+            }
+        }
+    }
+
+    @Test
+    void waitReleasesOnlyItsOwnLockAndTakesItAgain() {
+        assertEquals("notifies at 1s\nnotified at 3s\nouter lock at 3s", story(() -> {
+            Object outer = new Object();
+            Object inner = new Object();
+            synchronized (outer) {
+                start("blocked", () -> {
+                    synchronized (outer) {
+                        noteTime("outer lock");
+                    }
+                });
+                start("notifier", () -> {
+                    Thread.sleep(1_000);
+                    synchronized (inner) {
+                        inner.notify();
+                        noteTime("notifies");
+                        Thread.sleep(2_000);
+                    }
+                });
+                synchronized (inner) {
+                    inner.wait();
+                    noteTime("notified");
+                }
+            }
+        }));
+    }
+
+    @Test
+    void notifyWakesOneThreadAndNotifyAllTheOthers() {
+        assertEquals("woke at 1s\nwoke at 2s\nwoke at 2s", story(() -> {
+            Object lock = new Object();
+            for (int i = 0; i < 3; i++) {
+                start("waiter" + i, () -> {
+                    synchronized (lock) {
+                        lock.wait();
+                        noteTime("woke");
+                    }
+                });
+            }
+            for (Runnable signal : List.<Runnable>of(lock::notify, lock::notifyAll)) {
+                Thread.sleep(1_000);
+                synchronized (lock) {
+                    signal.run();
+                }
+            }
+        }));
+    }
+
+    @Test
+    void waitAndNotifyNeedTheLock() {
+        assertEquals("refused twice", story(() -> {
+            assertThrows(IllegalMonitorStateException.class, () -> wait());
+            assertThrows(IllegalMonitorStateException.class, () -> notify());
+            note("refused twice");
+        }));
+    }
+
+    /** The first suspension starts a thread for the engine, and {@link Thread#start} locks the thread and its group. */
+    @Test
+    void aSuspendedThreadDoesNotHoldTheLocksThatTheJdkTookToSuspendIt() {
+        assertEquals("locked at 0s", story(() -> {
+            Object own = new Object();
+            ThreadGroup group = Thread.currentThread().getThreadGroup();
+            CompletableFuture.runAsync(() -> {
+                // This task runs on the thread that the suspension has started.
+                synchronized (Thread.currentThread()) {
+                    synchronized (group) {
+                        noteTime("locked");
+                    }
+                }
+            });
+            synchronized (own) {
+                Thread.sleep(5_000);
+            }
+        }));
+    }
+}

@@ -1,0 +1,128 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import dev.heddle.jvm.testing.Simulation.Program;
+import java.security.SecureRandom;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Everything that differs between two runs of a real JVM follows from the seed. */
+@ExtendWith(Rewritten.class)
+class SeedTest {
+    private enum Color { RED, GREEN, BLUE }
+
+    private record Pair(Object first, Color second) {}
+
+    private static final class Item {
+        final int number;
+
+        Item(int number) {
+            this.number = number;
+        }
+
+        @Override
+        public String toString() {
+            return String.valueOf(number);
+        }
+    }
+
+    private static List<Item> items() {
+        return IntStream.range(0, 8).mapToObj(Item::new).toList();
+    }
+
+    private static void assertFollowsSeed(Program program) {
+        List<String> stories = new Simulation(program).stories(1, 2, 3, 4, 1, 2, 3, 4);
+        assertEquals(stories.subList(0, 4), stories.subList(4, 8));
+        assertEquals(stories.get(2), new Simulation(program).stories(3).get(0));
+        assertNotEquals(1, Set.copyOf(stories).size(), stories.get(0));
+    }
+
+    @Test
+    void theOrderOfHashedCollections() {
+        assertFollowsSeed(() -> note(new HashSet<>(items())));
+        assertFollowsSeed(() -> note(items().stream().collect(Collectors.toConcurrentMap(item -> item, item -> 0))));
+        assertFollowsSeed(() -> {
+            Set<Item> set = Collections.newSetFromMap(new IdentityHashMap<>());
+            set.addAll(items());
+            note(set);
+        });
+    }
+
+    @Test
+    void theOrderOfSetOfAndMapOf() {
+        assertFollowsSeed(() -> note(Set.of("a", "b", "c", "d", "e")));
+        assertFollowsSeed(() -> note(Map.of("a", 1, "b", 2, "c", 3, "d", 4)));
+    }
+
+    @Test
+    void everyWayToAskForAnIdentityHash() {
+        List<ToIntFunction<Item>> ways = List.of(
+                item -> item.hashCode(), item -> System.identityHashCode(item), Object::hashCode, Item::hashCode,
+                System::identityHashCode, Objects::hash, item -> Optional.of(item).hashCode(),
+                item -> new Pair(item, Color.RED).hashCode(), item -> List.of(item).hashCode(),
+                item -> Map.entry(item, 1).hashCode(), item -> new AbstractMap.SimpleEntry<>(item, 1).hashCode(),
+                item -> new int[0].hashCode(), item -> {
+                    synchronized (item) {
+                        return item.hashCode();
+                    }
+                }, item -> {
+                    int[] hash = new int[1];
+                    Thread thread = new Thread(() -> hash[0] = Thread.currentThread().hashCode());
+                    thread.start();
+                    Simulation.unchecked(thread::join).run();
+                    return hash[0];
+                });
+        for (ToIntFunction<Item> way : ways) {
+            assertFollowsSeed(() -> note(ways.indexOf(way) + ": " + items().stream().mapToInt(way).sum()));
+        }
+    }
+
+    @Test
+    void theHashesOfEnumsAndClassesFollowFromTheirNames() {
+        assertEquals("1651682815 1339641284", story(() -> note(Color.GREEN.hashCode() + " " + Item.class.hashCode())));
+    }
+
+    @Test
+    void randomNumbersWithoutASeed() {
+        assertFollowsSeed(() -> note(new Random().nextLong()));
+        assertFollowsSeed(() -> note(new Random().nextGaussian()));
+        assertFollowsSeed(() -> note(Math.random()));
+        assertFollowsSeed(() -> note(ThreadLocalRandom.current().nextInt(1_000_000)));
+        assertFollowsSeed(() -> note(new SplittableRandom().nextLong()));
+        assertFollowsSeed(() -> note(new SecureRandom().nextLong()));
+        assertFollowsSeed(() -> note(UUID.randomUUID().getLeastSignificantBits()));
+        assertFollowsSeed(() -> {
+            List<Item> items = new ArrayList<>(items());
+            Collections.shuffle(items);
+            note(items);
+        });
+    }
+
+    @Test
+    void aGeneratorWithASeedIsLeftAlone() {
+        assertEquals(String.valueOf(new Random(7).nextLong()), story(() -> note(new Random(7).nextLong())));
+    }
+}

@@ -1,0 +1,191 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.TimeZone;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Static fields and the JDK's settings belong to one process. */
+@ExtendWith(Rewritten.class)
+class StaticStateTest {
+    private static final String PROPERTY = "heddle.test.property";
+
+    static class Counter {
+        static final List<String> NAMES = new ArrayList<>();
+        static int count;
+        static double sum = 0.5;
+    }
+
+    static class Subclass extends Counter {}
+
+    static class Started {
+        static final long AT_MILLIS = System.currentTimeMillis();
+    }
+
+    static class Slow {
+        static int value;
+
+        static {
+            noteTime("initializing");
+            LockSupport.parkNanos(SECONDS.toNanos(2));
+            value = 7;
+        }
+    }
+
+    static class Broken {
+        static int value = Integer.parseInt("none");
+    }
+
+    static class Shared {
+        static final ExecutorService POOL = Executors.newSingleThreadExecutor();
+    }
+
+    record Limit(int value) {
+        static final Limit DEFAULT = new Limit(3);
+    }
+
+    /** Returns the story of two nodes, of which one is restarted. Each process must tell the same lines. */
+    private static String inEachProcess(Simulation.Program program) {
+        List<String> lines = new Simulation(2, program).with("at 5s crash n1", "at 6s recover n1").story().lines()
+                .toList();
+        assertEquals(Collections.nCopies(3, lines.get(0)), lines);
+        return lines.get(0);
+    }
+
+    @Test
+    void eachProcessHasItsOwnFields() {
+        assertEquals("2 1.5 [a]", inEachProcess(() -> {
+            Counter.count++;
+            Counter.sum++;
+            Counter.NAMES.add("a");
+            Thread.sleep(1_000);
+            Subclass.count++;
+            note(Counter.count + " " + Counter.sum + " " + Counter.NAMES);
+        }));
+    }
+
+    @Test
+    void reflectionSeesTheFieldsOfTheProcess() {
+        assertEquals("1 1.5", inEachProcess(() -> {
+            Field count = Counter.class.getDeclaredField("count");
+            Field sum = Counter.class.getDeclaredField("sum");
+            int before = count.getInt(null);
+            Thread.sleep(1_000);
+            count.setInt(null, before + 1);
+            Thread.sleep(1_000);
+            sum.set(null, sum.getDouble(null) + 1);
+            Thread.sleep(1_000);
+            note(count.get(null) + " " + sum.get(null));
+        }));
+    }
+
+    @Test
+    void anInitializerThatReadsTheClockRunsInEachProcess() {
+        assertEquals("0", inEachProcess(() -> note(System.currentTimeMillis() - Started.AT_MILLIS)));
+    }
+
+    @Test
+    void eachProcessHasItsOwnStaticPool() {
+        assertEquals("pool-1-thread-1", inEachProcess(() ->
+                note(Shared.POOL.submit(() -> Thread.currentThread().getName()).get())));
+    }
+
+    @Test
+    void constantsKeepTheirIdentity() {
+        List<Limit> seen = new ArrayList<>();
+        new Simulation(2, () -> seen.add(Limit.DEFAULT)).stories(1, 2);
+        assertEquals(4, seen.stream().filter(limit -> limit == seen.get(0)).count());
+    }
+
+    @Test
+    void otherThreadsWaitForTheInitializer() {
+        assertEquals("initializing at 0s\n7 at 2s\n7 at 2s", story(() -> {
+            start("a", () -> noteTime(Slow.value));
+            start("b", () -> noteTime(Slow.value));
+        }));
+    }
+
+    @Test
+    void aFailedInitializerFailsInEachProcess() {
+        assertEquals("failed twice", inEachProcess(() -> {
+            assertThrows(ExceptionInInitializerError.class, () -> note(Broken.value));
+            assertThrows(NoClassDefFoundError.class, () -> note(Broken.value));
+            note("failed twice");
+        }));
+    }
+
+    @Test
+    void eachProcessHasItsOwnSystemProperties() {
+        assertEquals("null, then 1, then 2", inEachProcess(() -> {
+            String before = System.setProperty(PROPERTY, "1");
+            Thread.sleep(1_000);
+            int set = Integer.getInteger(PROPERTY);
+            Properties replaced = new Properties(System.getProperties());
+            replaced.setProperty(PROPERTY, "2");
+            System.setProperties(replaced);
+            note(before + ", then " + set + ", then " + System.getProperty(PROPERTY));
+        }));
+        assertNull(System.getProperty(PROPERTY));
+    }
+
+    @Test
+    void eachProcessHasItsOwnTimeZoneAndLocale() {
+        TimeZone zone = TimeZone.getDefault();
+        Locale locale = Locale.getDefault();
+        assertEquals("UTC true, then Asia/Tokyo fr_CA 0,5", inEachProcess(() -> {
+            String before = ZoneId.systemDefault() + " " + Locale.getDefault().equals(locale);
+            TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+            Locale.setDefault(Locale.CANADA_FRENCH);
+            Thread.sleep(1_000);
+            note(before + ", then " + ZoneId.systemDefault() + " " + Locale.getDefault() + String.format(" %.1f", 0.5));
+        }));
+        assertEquals(List.of(zone, locale), List.of(TimeZone.getDefault(), Locale.getDefault()));
+    }
+
+    @Test
+    void eachProcessHasItsOwnStandardStreams() {
+        assertEquals("own", inEachProcess(() -> {
+            ByteArrayOutputStream own = new ByteArrayOutputStream();
+            System.setOut(new PrintStream(own));
+            Thread.sleep(1_000);
+            System.out.print("own");
+            note(own);
+        }));
+        assertEquals("n1 OUT logged", story(() -> System.out.println("logged")));
+    }
+
+    @Test
+    void eachProcessHasItsOwnManagementBeans() {
+        assertEquals("true", inEachProcess(() -> {
+            ObjectName name = new ObjectName("shop:type=Timer");
+            ManagementFactory.getPlatformMBeanServer().registerMBean(new javax.management.timer.Timer(), name);
+            note(ManagementFactory.getPlatformMBeanServer().isRegistered(name)
+                    && ManagementFactory.getPlatformMBeanServer().isRegistered(
+                            new ObjectName(ManagementFactory.RUNTIME_MXBEAN_NAME)));
+        }));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TimerTask;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The life of a thread, as the application sees it. */
+@ExtendWith(Rewritten.class)
+class ThreadTest {
+    private static final boolean HAS_VIRTUAL_THREADS = Runtime.version().feature() >= 21;
+
+    @Test
+    void aThreadGoesThroughItsStates() {
+        assertEquals("NEW false\nRUNNABLE true\nTIMED_WAITING true\nWAITING true\nTERMINATED false", story(() -> {
+            Semaphore semaphore = new Semaphore(0);
+            Thread thread = new Thread(Simulation.unchecked(() -> {
+                Thread.sleep(2_000);
+                semaphore.acquire();
+            }));
+            for (Simulation.Program step : List.<Simulation.Program>of(() -> {}, thread::start,
+                    () -> Thread.sleep(1_000), () -> Thread.sleep(2_000), () -> {
+                        semaphore.release();
+                        thread.join();
+                    })) {
+                step.run();
+                note(thread.getState() + " " + thread.isAlive());
+            }
+            assertThrows(IllegalThreadStateException.class, thread::start);
+        }));
+    }
+
+    @Test
+    void theSeedDecidesTheOrderOfThreads() {
+        assertEquals(Set.of("a\nb", "b\na"), new Simulation(() -> {
+            start("a", () -> note("a"));
+            start("b", () -> note("b"));
+        }).distinctStories(20));
+    }
+
+    @Test
+    void namesAndIdsBeginAnewInEachProcess() {
+        // The thread of the timer begins as Thread-0.
+        String once = "Thread-1 pool-1-thread-1 ForkJoinPool-1-worker-1 Timer-0 2";
+        assertEquals(once + "\n" + once, new Simulation(2, () -> {
+            CompletableFuture.runAsync(() -> {}).get();
+            Callable<String> name = () -> Thread.currentThread().getName();
+            FutureTask<String> ofTimer = new FutureTask<>(name);
+            new java.util.Timer().schedule(new TimerTask() {
+                @Override
+                public void run() {
+                    ofTimer.run();
+                }
+            }, 1);
+            Future<String> ofForkJoin = new ForkJoinPool(1).submit(name);
+            Thread.sleep(1_000);
+            Thread thread = new Thread();
+            note(String.join(" ", thread.getName(), Executors.newCachedThreadPool().submit(name).get(),
+                    ofForkJoin.get(), ofTimer.get(), String.valueOf(id(thread))));
+        }).story());
+    }
+
+    @SuppressWarnings("deprecation")
+    private static long id(Thread thread) {
+        return thread.getId();
+    }
+
+    @Test
+    void anUncaughtExceptionIsAFailureUnlessThereIsAHandler() {
+        assertEquals("uncaught in n1/a: java.io.IOException: first\ntrue\nhandled second", story(() -> {
+            start("a", () -> {
+                throw new IOException("first");
+            }).join();
+            Thread.UncaughtExceptionHandler handler = (thread, thrown) -> note("handled " + thrown.getMessage());
+            Thread.setDefaultUncaughtExceptionHandler(handler);
+            note(Thread.getDefaultUncaughtExceptionHandler() == handler);
+            start("b", () -> {
+                throw new IOException("second");
+            });
+        }));
+        assertNull(Thread.getDefaultUncaughtExceptionHandler());
+    }
+
+    @Test
+    void threadLocalsReachOnlyTheThreadsThatInheritThem() {
+        ThreadLocal<String> local = new InheritableThreadLocal<>();
+        assertEquals("main null\nmain null\nchild set\nchild set", new Simulation(2, () -> {
+            note("main " + local.get());
+            local.set("set");
+            start("child", () -> note("child " + local.get()));
+        }).story());
+        assertNull(local.get());
+    }
+
+    /** Java 17 has no virtual threads, so the same program uses ordinary threads there. */
+    @Test
+    void virtualThreadsWaitInVirtualTime() {
+        String line = HAS_VIRTUAL_THREADS + " at 3s";
+        assertEquals(String.join("\n", line, line, "ended at 3s"), story(() -> {
+            ExecutorService executor = HAS_VIRTUAL_THREADS
+                    ? (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null)
+                    : Executors.newCachedThreadPool();
+            for (int i = 0; i < 2; i++) {
+                executor.execute(Simulation.unchecked(() -> {
+                    Thread.sleep(3_000);
+                    noteTime(Thread.currentThread().getClass() != Thread.class);
+                }));
+            }
+            executor.shutdown();
+            executor.awaitTermination(1, MINUTES);
+            noteTime("ended");
+        }));
+    }
+}

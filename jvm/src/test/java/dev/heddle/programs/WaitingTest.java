@@ -1,0 +1,221 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import dev.heddle.jvm.testing.Simulation.Program;
+import java.lang.ref.ReferenceQueue;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Exchanger;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Waiting takes virtual time, and ends by a timeout, by another thread or by an interrupt. */
+@ExtendWith(Rewritten.class)
+class WaitingTest {
+    /** Returns the ways to wait for seven seconds that end with an exception if the thread is interrupted. */
+    private static Map<String, Program> waits() {
+        Map<String, Program> waits = new TreeMap<>();
+        waits.put("sleep", () -> Thread.sleep(7_000));
+        waits.put("TimeUnit.sleep", () -> SECONDS.sleep(7));
+        waits.put("latch", () -> new CountDownLatch(1).await(7, SECONDS));
+        waits.put("semaphore", () -> new Semaphore(0).tryAcquire(7, SECONDS));
+        waits.put("linked queue", () -> new LinkedBlockingQueue<>().poll(7, SECONDS));
+        waits.put("synchronous queue", () -> new SynchronousQueue<>().poll(7, SECONDS));
+        waits.put("transfer queue", () -> new LinkedTransferQueue<>().poll(7, SECONDS));
+        waits.put("reference queue", () -> new ReferenceQueue<>().remove(7_000));
+        waits.put("future", () -> timesOut(() -> new CompletableFuture<>().get(7, SECONDS)));
+        waits.put("task", () -> timesOut(() -> new FutureTask<>(() -> 1).get(7, SECONDS)));
+        waits.put("barrier", () -> timesOut(() -> new CyclicBarrier(2).await(7, SECONDS)));
+        waits.put("exchanger", () -> timesOut(() -> new Exchanger<>().exchange(1, 7, SECONDS)));
+        waits.put("phaser", () -> timesOut(() -> new Phaser(1).awaitAdvanceInterruptibly(0, 7, SECONDS)));
+        waits.put("join", () -> start("idle", () -> new CountDownLatch(1).await()).join(7_000));
+        waits.put("pool", () -> Executors.newCachedThreadPool().awaitTermination(7, SECONDS));
+        waits.put("wait", () -> {
+            Object lock = new Object();
+            synchronized (lock) {
+                lock.wait(7_000);
+            }
+        });
+        waits.put("condition", () -> {
+            Lock lock = new ReentrantLock();
+            lock.lock();
+            lock.newCondition().awaitUntil(new Date(System.currentTimeMillis() + 7_000));
+        });
+        return waits;
+    }
+
+    private static void timesOut(Program wait) throws Exception {
+        try {
+            wait.run();
+            note("no timeout");
+        } catch (TimeoutException expected) {
+            // The caller looks at the clock.
+        }
+    }
+
+    @Test
+    void everyTimeoutIsExact() {
+        waits().forEach((name, wait) -> assertEquals("7000000000", story(() -> {
+            long start = System.nanoTime();
+            wait.run();
+            note(System.nanoTime() - start);
+        }), name));
+    }
+
+    @Test
+    void anInterruptEndsEveryWait() {
+        waits().forEach((name, wait) -> assertEquals("interrupted, status false at 2s", story(() -> {
+            Thread waiter = start("waiter", () -> noteInterrupt(wait));
+            Thread.sleep(2_000);
+            waiter.interrupt();
+        }), name));
+    }
+
+    @Test
+    void anEarlierInterruptPreventsEveryWait() {
+        waits().forEach((name, wait) -> assertEquals("interrupted, status false at 0s", story(() -> {
+            Thread.currentThread().interrupt();
+            noteInterrupt(wait);
+        }), name));
+    }
+
+    private static void noteInterrupt(Program wait) throws Exception {
+        try {
+            wait.run();
+        } catch (InterruptedException e) {
+            noteTime("interrupted, status " + Thread.currentThread().isInterrupted());
+        }
+    }
+
+    @Test
+    void anUninterruptibleWaitKeepsTheStatus() {
+        assertEquals("seen by main: true\nstatus true at 5s", story(() -> {
+            Object lock = new Object();
+            synchronized (lock) {
+                Thread waiter = start("waiter", () -> {
+                    synchronized (lock) {
+                        noteTime("status " + Thread.interrupted());
+                    }
+                });
+                Thread.sleep(2_000);
+                waiter.interrupt();
+                Thread.sleep(3_000);
+                note("seen by main: " + waiter.isInterrupted());
+            }
+        }));
+    }
+
+    @Test
+    void anInterruptStatusDoesNotReachAnotherNode() {
+        assertEquals("false\nfalse", new Simulation(2, () -> {
+            note(Thread.currentThread().isInterrupted());
+            Thread.currentThread().interrupt();
+        }).story());
+    }
+
+    @Test
+    void aWaitThatEndsEarlyCancelsItsTimeout() {
+        assertEquals("true at 2s\nslept at 12s", story(() -> {
+            CountDownLatch latch = new CountDownLatch(1);
+            start("opener", () -> {
+                Thread.sleep(2_000);
+                latch.countDown();
+            });
+            noteTime(latch.await(7, SECONDS));
+            Thread.sleep(10_000);
+            noteTime("slept");
+        }));
+    }
+
+    @Test
+    void aThreadKeepsOnePermit() {
+        assertEquals("first at 0s\nsecond at 7s", story(() -> {
+            LockSupport.unpark(Thread.currentThread());
+            LockSupport.unpark(Thread.currentThread());
+            LockSupport.parkNanos(SECONDS.toNanos(7));
+            noteTime("first");
+            LockSupport.parkNanos(SECONDS.toNanos(7));
+            noteTime("second");
+        }));
+    }
+
+    @Test
+    void theLongestTimeoutsDoNotOverflow() {
+        assertEquals("waiting at 100s", story(() -> {
+            List<Program> waits = List.of(
+                    () -> Thread.sleep(Long.MAX_VALUE),
+                    () -> LockSupport.parkNanos(Long.MAX_VALUE - 1),
+                    () -> LockSupport.parkUntil(Long.MAX_VALUE),
+                    () -> new CountDownLatch(1).await(Long.MAX_VALUE, SECONDS));
+            waits.forEach(wait -> start("waiter", () -> {
+                wait.run();
+                noteTime("woke");
+            }));
+            Thread.sleep(100_000);
+            noteTime("waiting");
+        }));
+    }
+
+    @Test
+    void aBusyLoopLetsTimePass() {
+        assertEquals("flag at 1s\nclock at 2s", story(() -> {
+            AtomicBoolean flag = new AtomicBoolean();
+            start("setter", () -> {
+                Thread.sleep(1_000);
+                flag.set(true);
+            });
+            while (!flag.get()) {
+                Thread.onSpinWait();
+            }
+            noteTime("flag");
+            long end = System.currentTimeMillis() + 1_000;
+            while (System.currentTimeMillis() < end) {
+                continue;
+            }
+            noteTime("clock");
+        }));
+    }
+
+    @Test
+    void allClocksShowVirtualTime() {
+        assertEquals("[946684803000]", story(() -> {
+            Thread.sleep(3_000);
+            LongSupplier reference = System::currentTimeMillis;
+            note(new TreeSet<>(List.of(System.currentTimeMillis(), reference.getAsLong(), new Date().getTime(),
+                    Instant.now().toEpochMilli(), Clock.systemUTC().millis(), InstantSource.system().millis(),
+                    Calendar.getInstance().getTimeInMillis(), ZonedDateTime.now().toInstant().toEpochMilli())));
+        }));
+    }
+}
