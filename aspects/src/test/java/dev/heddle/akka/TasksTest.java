@@ -57,14 +57,15 @@ class TasksTest {
     void tasksOfACrashedNodeAreGone() {
         try (Rig rig = run("onDispatcher", Script.start().hold().command("go").crash("n1").settle())) {
             assertEquals(List.of(), rig.responses());
-            assertEquals(0, rig.coordinator().world().tasks().size());
+            assertEquals(0, rig.coordinator().world().ready().size());
         }
     }
 
     @Test
-    void awaitingIsRefused() {
+    void awaitingLetsOthersRun() {
         try (Rig rig = run("await", Script.start().command("go"))) {
-            assertEquals("n1 waited for a future with Await", rig.uncontrolled());
+            assertEquals(List.of("c1 -> n1: go", "n1 -> n2: question"), rig.events());
+            assertEquals(null, rig.uncontrolled());
         }
     }
 
