@@ -3,10 +3,12 @@ package dev.heddle.minimizer.engine;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Channel;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Match;
 import dev.heddle.harness.world.Message;
+import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
@@ -52,6 +54,11 @@ final class GuidedReplay implements Strategy {
     }
 
     private Action replacement(Event event, Event.Envelope envelope, World world) {
+        Message ready = event instanceof Arrive ? null : ready(envelope, world);
+        if (ready != null) {
+            replacements = Math.max(replacements, 1);
+            return matching == Matching.EQUAL ? null : apply(event, ready, world);
+        }
         Channel channel = world.channel(envelope.from(), envelope.to());
         if (channel == null || !channel.deliverable()) {
             return null;
@@ -71,6 +78,18 @@ final class GuidedReplay implements Strategy {
             return null;
         }
         return apply(event, sameKind.get(matching == Matching.FIRST_OF_KIND ? 0 : sameKind.size() - 1), world);
+    }
+
+    /** Returns a message of the same kind between the same actors that is next in its mailbox, or null. */
+    private static Message ready(Event.Envelope envelope, World world) {
+        for (Pending pending : world.ready()) {
+            if (pending instanceof Message message && message.to().name().equals(envelope.to())
+                    && message.from().name().equals(envelope.from())
+                    && EventShape.kind(message.text()).equals(EventShape.kind(envelope.text()))) {
+                return message;
+            }
+        }
+        return null;
     }
 
     private static Action apply(Event event, Message message, World world) {
