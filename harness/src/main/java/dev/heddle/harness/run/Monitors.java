@@ -64,7 +64,7 @@ final class Monitors {
         for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
             if (violation != null) {
-                return invariants.get(i).builtIn() ? violation.ofBuiltIn() : violation;
+                return advised(i, violation);
             }
         }
         return null;
@@ -72,11 +72,17 @@ final class Monitors {
 
     /** Returns the first violation that the monitors of events see after a step, or null. They read no state. */
     Violation afterEvents(int acted) {
-        Violation violation = null;
-        for (int i = 0; i < monitors.length && violation == null; i++) {
-            violation = needsEveryStep[i] ? null : afterStep(i, acted, true);
+        for (int i = 0; i < monitors.length; i++) {
+            Violation violation = needsEveryStep[i] ? null : afterStep(i, acted, true);
+            if (violation != null) {
+                return advised(i, violation);
+            }
         }
-        return violation;
+        return null;
+    }
+
+    private Violation advised(int monitor, Violation violation) {
+        return invariants.get(monitor).builtIn() ? violation.ofBuiltIn() : violation;
     }
 
     /** Returns true if the last step threw an exception, lost or changed a message, or completed a deadlock. */
