@@ -133,9 +133,9 @@ final class ReplayCommand extends Subcommand {
             boolean compared = !lenient && bugs.isEmpty() && Files.exists(SecondHashes.beside(Path.of(file)));
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
-                    () -> replay.run(resolved.target(), resolved.invariants()));
+                    () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
             if (trace != null && result.record() != null) {
-                TextFile.write(environment(), "--trace", trace, replay.trace(result, resolved));
+                writeTrace(replay.trace(result, resolved));
             }
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
@@ -144,6 +144,12 @@ final class ReplayCommand extends Subcommand {
                     : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference);
         } catch (UsageException e) {
             throw e.about(file);
+        }
+    }
+
+    private void writeTrace(String text) {
+        if (trace != null) {
+            TextFile.write(environment(), "--trace", trace, text);
         }
     }
 }

@@ -16,6 +16,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A replay of one schedule, on a separate thread.
@@ -69,21 +70,30 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * @param invariants ids of the invariants to check
      */
     public Result run(Target target, List<String> invariants) {
+        return run(target, invariants, trace -> {});
+    }
+
+    /** @param failed receives the text of the trace file before an error of the scenario is thrown */
+    public Result run(Target target, List<String> invariants, Consumer<String> failed) {
+        ExecutionRecorder recorder = new ExecutionRecorder();
         Heartbeat heartbeat = new Heartbeat();
         try {
-            return HangGuard.call(() -> replay(target, invariants, heartbeat), heartbeat);
+            return HangGuard.call(() -> replay(target, invariants, heartbeat, recorder), heartbeat);
         } catch (UncontrolledException hung) {
             return Result.rejected(new Outcome.Rejected(hung.behavior()), heartbeat.deliveries());
+        } catch (HookError error) {
+            failed.accept(TraceFormatter.untilError(schedule.header(), recorder.record(), error));
+            throw error;
         }
     }
 
-    private Result replay(Target target, List<String> invariants, Heartbeat heartbeat) {
+    private Result replay(Target target, List<String> invariants, Heartbeat heartbeat, ExecutionRecorder recorder) {
         try (Replayer replayer = new Replayer(
                 target, target.invariants(invariants), RunOptions.of(schedule.header()))) {
             heartbeat.of(replayer.coordinator());
-            Result first = once(replayer);
+            Result first = once(replayer, recorder);
             for (int i = 2; i <= times; i++) {
-                if (!same(first, once(replayer))) {
+                if (!same(first, once(replayer, new ExecutionRecorder()))) {
                     return first.differing(i);
                 }
             }
@@ -91,8 +101,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         }
     }
 
-    private Result once(Replayer replayer) {
-        ExecutionRecorder recorder = new ExecutionRecorder();
+    private Result once(Replayer replayer, ExecutionRecorder recorder) {
         StepListener listener = recorded ? recorder : StepListener.NONE;
         Replayer.Result result = lenient ? replayer.lenient(schedule, listener) : replayer.strict(schedule, listener);
         World world = replayer.coordinator().world();

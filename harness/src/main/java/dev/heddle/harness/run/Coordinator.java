@@ -10,6 +10,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
+import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.UncontrolledBehavior;
@@ -71,7 +72,7 @@ public final class Coordinator implements AutoCloseable {
             world.log().record(listener.recordsLog());
             Execution execution =
                     new Execution(new FairEndStrategy(strategy, target.workload(), monitors.goals()), listener);
-            world.run(execution::next);
+            execution.run();
             monitors.end();
             if (execution.outcome instanceof Outcome.Passed) {
                 end = execution.end();
@@ -91,6 +92,8 @@ public final class Coordinator implements AutoCloseable {
         private long stepsBeforeReady;
         private Action action;
         private Outcome outcome;
+        /** The number of steps that the listener was told of. */
+        private long reported;
 
         Execution(FairEndStrategy strategy, StepListener listener) {
             this.strategy = strategy;
@@ -98,8 +101,28 @@ public final class Coordinator implements AutoCloseable {
             world.readiness().set(ready == null);
         }
 
+        /** Runs the execution. If the scenario fails in a step, a listener that records the log still gets the step. */
+        void run() {
+            try {
+                world.run(this::next);
+            } catch (HookError error) {
+                if (listener.recordsLog() && reported < steps) {
+                    reportFailedStep(error);
+                }
+                throw error;
+            }
+        }
+
+        private void reportFailedStep(HookError error) {
+            try {
+                system.observe(() -> listener.stepped(world.history().current(), world));
+            } catch (HookError | RuntimeException unreadable) {
+                error.addSuppressed(unreadable);
+            }
+        }
+
         /** Checks the state after the last step, and takes the next step. Returns false if the execution is over. */
-        boolean next() {
+        private boolean next() {
             // If a handler waits, World.apply has not returned and has not ended the step.
             world.endStep();
             outcome = action == null ? null : checked();
@@ -130,6 +153,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
         private Outcome checked() {
+            reported = steps;
             listener.stepped(world.history().current(), world);
             Violation violation = world.uncontrolled() == null ? check(steps) : null;
             if (world.uncontrolled() != null) {

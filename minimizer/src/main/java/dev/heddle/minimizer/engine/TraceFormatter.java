@@ -11,6 +11,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.HookError;
 import dev.heddle.minimizer.explanation.Explanation;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +60,11 @@ public record TraceFormatter(
     /** Returns the text of a trace file without an explanation. */
     public static String steps(Header header, ExecutionRecord execution) {
         return text(header, List.of(), execution);
+    }
+
+    /** Returns the text of a trace file for an execution that an error of the scenario has ended. */
+    public static String untilError(Header header, ExecutionRecord execution, HookError error) {
+        return text(header, ("The execution ends with an error: " + error.getMessage()).lines().toList(), execution);
     }
 
     private static String text(Header header, List<String> words, ExecutionRecord execution) {
