@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.LogLine;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -121,9 +122,8 @@ final class DeadlockDetector {
 
     private void report(List<SimulatedThread> threads, String kind, String description) {
         for (SimulatedThread thread : threads) {
-            for (String frame : Frames.ofApplication(thread.carrier.thread)) {
-                jvm.port.log().add(thread.owner(), "STACK", frame);
-            }
+            List<String> frames = Frames.ofApplication(thread.carrier.thread);
+            jvm.port.log().add(thread.owner(), LogLine.STACK, String.join(LogLine.CALLED_BY, frames));
         }
         List<String> nodes = threads.stream().map(thread -> thread.process.node().name()).toList();
         jvm.port.deadlocked(new Deadlock(nodes, kind, description));

@@ -7,6 +7,7 @@ import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.Resumption;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.ArrayList;
@@ -263,12 +264,7 @@ public final class SimulatedThread {
         process.jvm.runDeferred();
         state = State.PREEMPTED;
         process.jvm.preempted++;
-        process.jvm.port.ready(new NamedTask(owner, "resume at " + place, false) {
-            @Override
-            protected boolean isPreempted() {
-                return true;
-            }
-        }, this::resume);
+        process.jvm.port.ready(new Resumption(owner, place), this::resume);
         try {
             suspend();
         } finally {

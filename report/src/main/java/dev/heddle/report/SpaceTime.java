@@ -9,11 +9,13 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
+import dev.heddle.minimizer.explanation.Outline;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -58,7 +60,9 @@ public final class SpaceTime {
     private final Outcome outcome;
     private final Set<String> clients = new TreeSet<>(BY_NAME);
     private final List<DiagramStep> steps = new ArrayList<>();
-    private final BitSet quiet;
+    private final Outline outline;
+    /** The indexes of the messages and timers that have reached a mailbox in a step of their own. */
+    private final BitSet arrived = new BitSet();
     private final Clipping clipping;
 
     /**
@@ -71,7 +75,7 @@ public final class SpaceTime {
         this.schedule = schedule;
         this.execution = execution;
         this.outcome = outcome;
-        quiet = execution.quiet();
+        outline = new Outline(execution);
         Map<Event, Integer> messages = new HashMap<>();
         for (int i = 0; i < execution.messages().size(); i++) {
             Handover delivery = execution.messages().get(i).delivery();
@@ -82,6 +86,9 @@ public final class SpaceTime {
         for (StepRecord step : execution.steps()) {
             step.output().answers().forEach(answer -> addClients(answer.client()));
             int message = messages.getOrDefault(EventShape.handover(step.event()), -1);
+            if (step.event() instanceof Arrive) {
+                arrived.set(message);
+            }
             String lane = lane(step);
             List<Integer> causes = new ArrayList<>();
             if (lane != null && lastOnLane.containsKey(lane)) {
@@ -158,9 +165,19 @@ public final class SpaceTime {
         return steps;
     }
 
-    /** Returns true if the step is in a long run of steps that change no state. */
+    /** Returns true if the step needs no words: it is minor, or in a long run of steps that change no state. */
     public boolean isQuiet(DiagramStep step) {
-        return quiet.get(step.number() - 1);
+        return outline.isMinor(step.number() - 1) || outline.isQuiet(step.number() - 1);
+    }
+
+    /** Returns the place at which the code of a step was preempted, or null if it was not. */
+    public String preemptedAt(DiagramStep step) {
+        return outline.preemptedAt(step.number() - 1);
+    }
+
+    /** Returns true if other code of the step's node is preempted during the step. */
+    public boolean isMeanwhile(DiagramStep step) {
+        return outline.isMeanwhile(step.number() - 1);
     }
 
     /** Returns every message, timer and task. */
@@ -186,7 +203,11 @@ public final class SpaceTime {
             return Fate.PENDING;
         }
         DiagramStep step = steps.get(ended.ended() - 1);
-        if (step.message() != message) {
+        if (step.message() != message && arrived.get(message) && step.message() >= 0
+                && step.record().node() != null && step.record().node().after().up()) {
+            // Other code of the node has taken it from its queue, and has passed it on.
+            return Fate.DELIVERED;
+        } else if (step.message() != message) {
             return ended.delivery() instanceof Deliver ? Fate.LOST : Fate.CANCELLED;
         } else if (step.record().node() != null) {
             return Fate.DELIVERED;

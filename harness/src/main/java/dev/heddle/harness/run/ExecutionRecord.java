@@ -1,7 +1,6 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.world.Handover;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,19 +12,15 @@ import java.util.stream.IntStream;
  * @param messages the messages, timers and tasks in the order in which they were sent, armed and submitted
  */
 public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<Message> messages) {
-    /** The shortest quiet period, in steps. */
-    private static final int QUIET = 10;
-    /** The number of steps cut from the end of a quiet period, because they may explain the next change. */
-    private static final int BEFORE_CHANGE = 3;
-
     /**
      * A message, an armed timer or a submitted task.
      *
      * @param delivery the event that delivers it
      * @param sent the number of the step that sent it, from 1
      * @param ended the number of the step after which it was no longer pending, or 0 if it still is
+     * @param internal true for the bookkeeping of a library
      */
-    public record Message(Handover delivery, int sent, int ended) {}
+    public record Message(Handover delivery, int sent, int ended, boolean internal) {}
 
     public ExecutionRecord {
         nodes = List.copyOf(nodes);
@@ -44,21 +39,6 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
 
     private static boolean changes(NodeChange change, Collection<String> names) {
         return change != null && names.contains(change.node()) && !change.fields().isEmpty();
-    }
-
-    /** Returns the indexes of the steps in quiet periods: long runs of automatic steps that change no state. */
-    public BitSet quiet() {
-        BitSet quiet = new BitSet();
-        int from = 0;
-        for (int i = 0; i <= steps.size(); i++) {
-            if (i == steps.size() || !steps.get(i).isQuiet()) {
-                if (i - from >= QUIET) {
-                    quiet.set(from, i - BEFORE_CHANGE);
-                }
-                from = i + 1;
-            }
-        }
-        return quiet;
     }
 
     /** Returns true if both executions have equal steps, ignoring log lines. */

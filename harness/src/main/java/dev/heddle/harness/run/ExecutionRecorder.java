@@ -24,16 +24,16 @@ public final class ExecutionRecorder implements StepListener {
         nodes = world.nodes().stream().map(Node::name).toList();
         StepRecord step = recorder.record(action, world);
         steps.add(step);
+        List<Pending> created = world.history().created();
         for (Handover sent : step.output().sent()) {
             pending.add(messages.size());
-            messages.add(new Message(sent, steps.size(), 0));
+            messages.add(new Message(sent, steps.size(), 0, created.get(messages.size()).isInternal()));
         }
-        List<Pending> created = world.history().created();
         for (Iterator<Integer> rest = pending.iterator(); rest.hasNext(); ) {
             int index = rest.next();
             if (!world.isPending(created.get(index))) {
                 Message message = messages.get(index);
-                messages.set(index, new Message(message.delivery(), message.sent(), steps.size()));
+                messages.set(index, new Message(message.delivery(), message.sent(), steps.size(), message.internal()));
                 rest.remove();
             }
         }

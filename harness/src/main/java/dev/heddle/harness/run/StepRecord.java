@@ -22,8 +22,10 @@ public record StepRecord(
      * @param sent the deliveries that the step made possible: messages sent, timers armed, tasks submitted
      * @param log the lines that the application logged or printed
      * @param uncaught the exception that no code of the application handled, or null
+     * @param suspended true if the code has not returned, because it waits or is preempted
      */
-    public record Output(List<Handover> sent, List<Answer> answers, List<LogLine> log, Uncaught uncaught) {
+    public record Output(
+            List<Handover> sent, List<Answer> answers, List<LogLine> log, Uncaught uncaught, boolean suspended) {
         public Output {
             sent = List.copyOf(sent);
             answers = List.copyOf(answers);
@@ -46,12 +48,6 @@ public record StepRecord(
         return nanos == Event.UNTIMED ? event : new At(nanos, event);
     }
 
-    /** Returns true for an automatic step in simulated time with no state change, answer or exception. */
-    boolean isQuiet() {
-        return nanos != Event.UNTIMED && !chosen && output.answers().isEmpty() && output.uncaught() == null
-                && (node == null || node.before() != null && node.fields().isEmpty());
-    }
-
     /** Returns the name of the node that ran, or null. */
     public String nodeName() {
         return node == null ? null : node.node();
@@ -64,7 +60,7 @@ public record StepRecord(
 
     /** Returns a copy without the application's log, which may differ between runs. */
     public StepRecord withoutLog() {
-        Output silent = new Output(output.sent, output.answers, List.of(), output.uncaught);
+        Output silent = new Output(output.sent, output.answers, List.of(), output.uncaught, output.suspended);
         return new StepRecord(event, nanos, chosen, node, silent, cuts);
     }
 }

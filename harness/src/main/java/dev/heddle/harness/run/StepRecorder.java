@@ -26,6 +26,7 @@ final class StepRecorder {
     private final Map<String, NodeState> states = new HashMap<>();
     private int sentBefore;
     private int answersBefore;
+    private long suspensionsBefore;
 
     /** Returns the record of the step that has just happened. */
     StepRecord record(Action action, World world) {
@@ -42,7 +43,9 @@ final class StepRecorder {
                 .map(r -> new Answer(r.from().name(), r.client().name(), StableText.of(r.text())))
                 .toList();
         answersBefore += answers.size();
-        Output output = new Output(sent, answers, world.log().lines(), uncaught(world.failure()));
+        boolean suspended = world.threads().suspensions() > suspensionsBefore;
+        suspensionsBefore = world.threads().suspensions();
+        Output output = new Output(sent, answers, world.log().lines(), uncaught(world.failure()), suspended);
         long nanos = !byRule && action instanceof At.Intervention intervention ? intervention.nanos()
                 : world.simulated() ? world.nowNanos() - World.EPOCH_NANOS : Event.UNTIMED;
         return new StepRecord(event, nanos, !byRule, node, output, cuts(world));

@@ -55,6 +55,7 @@ public final class ExecutionThreads {
     private Waiter next;
     private Runnable atEndOfStep;
     private Throwable thrown;
+    private long suspensions;
     private volatile Thread running;
     private volatile boolean over = true;
 
@@ -73,6 +74,7 @@ public final class ExecutionThreads {
         running = Thread.currentThread();
         atEndOfStep = null;
         thrown = null;
+        suspensions = 0;
         over = false;
         context.accept(this::runSteps);
         started.forEach(ExecutionThreads::join);
@@ -92,7 +94,13 @@ public final class ExecutionThreads {
 
     /** Lets the loop continue on another thread, and blocks the calling code until it is resumed. */
     public void suspend(Waiter own) {
+        suspensions++;
         switchTo(successor(), own);
+    }
+
+    /** Returns a number that grows each time code is {@linkplain #suspend suspended}. */
+    public long suspensions() {
+        return suspensions;
     }
 
     /** Lets the loop continue on another thread, because the calling thread of the application ends. */

@@ -21,7 +21,14 @@ public record Run(String owner, String task, int occurrence) implements Handover
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return owner + " runs " + shown.apply(task) + " #" + occurrence;
+        return resumesAt() != null
+                ? owner + " resumes at " + resumesAt()
+                : owner + " runs " + shown.apply(task) + " #" + occurrence;
+    }
+
+    /** Returns the place at which a {@link Resumption} continues preempted code, or null for other tasks. */
+    public String resumesAt() {
+        return task.startsWith(Resumption.PREFIX) ? task.substring(Resumption.PREFIX.length()) : null;
     }
 
     @Override

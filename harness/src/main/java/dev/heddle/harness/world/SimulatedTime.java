@@ -180,8 +180,8 @@ public final class SimulatedTime {
             usesServices = true;
             nanos += latency(link, draw(link)) + node.slowCallNanos;
             node.slowCallNanos = 0;
-        } else if (pending instanceof Task task && task.isPreempted()) {
-            nanos += STALL_NANOS >> (Mix64.mix(seed, task.text().hashCode()) >>> 62) * 2;
+        } else if (pending instanceof Resumption) {
+            nanos += STALL_NANOS >> (Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2;
         } else {
             node.busySinceNanos = now > node.busyUntilNanos ? now : node.busySinceNanos;
             long wait = waitNanos(pending, link);

@@ -18,11 +18,6 @@ public abstract non-sealed class Task extends Pending {
         return false;
     }
 
-    /** Returns true if the task continues preempted code, which waits longer for a thread than other work. */
-    protected boolean isPreempted() {
-        return false;
-    }
-
     /** Returns true if the task runs within the step that makes it ready, unless that step ends by waiting. */
     protected boolean runsAtOnce() {
         return false;

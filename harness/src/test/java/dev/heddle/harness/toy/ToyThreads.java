@@ -5,7 +5,7 @@ import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Task;
+import dev.heddle.harness.world.Resumption;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,30 +69,6 @@ public final class ToyThreads {
         world.threads().suspend(code);
         if (!code.owner().node().up()) {
             throw new PowerLoss();
-        }
-    }
-
-    private static final class Resumption extends Task {
-        private final String place;
-
-        Resumption(Endpoint owner, String place) {
-            super(owner);
-            this.place = place;
-        }
-
-        @Override
-        protected boolean isPreempted() {
-            return true;
-        }
-
-        @Override
-        protected void perform() {
-            throw new IllegalStateException("a resumption has no code of its own");
-        }
-
-        @Override
-        protected String describe() {
-            return "resume at " + place;
         }
     }
 }

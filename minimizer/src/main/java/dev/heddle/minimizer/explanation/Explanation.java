@@ -8,9 +8,11 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.LogLine;
+import dev.heddle.harness.world.Preempt;
+import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,10 +21,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Explains an execution that ended in a violation: each event in words, then where it went wrong.
+ *
+ * <p>It leaves out the steps that the {@link Outline} calls minor, but keeps the numbers that steps have in the trace.
  *
  * <p>For a seeded bug, it names the first step that differs from a run without the bug. Otherwise it lists the nodes'
  * final state, with the step that last changed each field.
@@ -35,15 +43,22 @@ public final class Explanation {
     private final List<StepRecord> steps;
     private final List<String> nodes;
     private final Outcome.Violated end;
-    private final BitSet quiet;
+    private final Outline outline;
+    /** The indexes of the steps that are not minor. */
+    private final int[] shown;
     private final StepWords words;
 
     public Explanation(ExecutionRecord execution, Outcome.Violated end) {
         steps = execution.steps();
         nodes = end.violation().nodes().isEmpty() ? execution.nodes() : end.violation().nodes();
         this.end = end;
-        quiet = execution.quiet();
-        words = new StepWords(steps);
+        outline = new Outline(execution);
+        shown = shown(execution, outline);
+        words = new StepWords(steps, outline::isInternal);
+    }
+
+    private static int[] shown(ExecutionRecord execution, Outline outline) {
+        return IntStream.range(0, execution.steps().size()).filter(step -> !outline.isMinor(step)).toArray();
     }
 
     /** Returns the explanation, ending with the nodes' final state. */
@@ -54,11 +69,15 @@ public final class Explanation {
     }
 
     private void addState(List<String> lines) {
+        List<String> stateful = nodes.stream().filter(node -> !since(node).isEmpty()).toList();
+        if (stateful.isEmpty()) {
+            return;
+        }
         lines.add("");
         lines.add(end.liveness()
                 ? "The property was not satisfied in time. State at the end (step of last change):"
                 : "State at the end (step of last change):");
-        for (String node : nodes) {
+        for (String node : stateful) {
             lines.add("- " + node + ": " + String.join(", ", since(node)));
         }
     }
@@ -96,27 +115,28 @@ public final class Explanation {
      * @param bug the name of the bug
      */
     public Optional<FirstDifference> firstDifference(ExecutionRecord right, String bug) {
-        List<StepRecord> others = right.steps();
-        Set<String> ignored = fieldsThatDifferFromTheStart(others);
+        List<StepRecord> others = IntStream.of(shown(right, new Outline(right))).mapToObj(right.steps()::get).toList();
+        Set<String> ignored = fieldsThatDifferFromTheStart(right.steps());
         int same = 0;
-        while (same < steps.size() && same < others.size() && same(steps.get(same), others.get(same), ignored)) {
+        while (same < shown.length && same < others.size()
+                && same(steps.get(shown[same]), others.get(same), ignored)) {
             same++;
         }
-        if (same == steps.size()) {
+        if (same == shown.length) {
             return Optional.empty();
         }
-        StepRecord wrong = steps.get(same);
+        StepRecord wrong = steps.get(shown[same]);
+        int number = shown[same] + 1;
         StepRecord other = same == others.size() ? null : others.get(same);
         String happening = happening(wrong.event());
         if (other == null || !other.event().equals(wrong.event())) {
-            return Optional.of(new FirstDifference(
-                    same + 1, happening, bug, true, words.effects(wrong), "", Map.of()));
+            return Optional.of(new FirstDifference(number, happening, bug, true, words.effects(wrong), "", Map.of()));
         }
         // If only the contents of messages differ, they are shown whole.
         boolean inKinds = !words.effects(wrong).equals(words.effects(other));
         UnaryOperator<String> shown = inKinds ? EventShape::kind : UnaryOperator.identity();
         return Optional.of(new FirstDifference(
-                same + 1, happening, bug, false, words.effects(wrong, shown), words.effects(other, shown),
+                number, happening, bug, false, words.effects(wrong, shown), words.effects(other, shown),
                 state(other)));
     }
 
@@ -156,42 +176,97 @@ public final class Explanation {
 
     private List<String> story() {
         List<String> lines = new ArrayList<>();
-        int fairEnd = EventShape.fairEnd(steps.stream().map(StepRecord::event).toList());
-        int folded = fairEnd < 0 ? steps.size() : fairEnd + 1 + FAIR_END_HEAD;
-        int unfolded = steps.size() - FAIR_END_TAIL;
+        int fairEnd = EventShape.fairEnd(IntStream.of(shown).mapToObj(step -> steps.get(step).event()).toList());
+        int folded = fairEnd < 0 ? shown.length : fairEnd + 1 + FAIR_END_HEAD;
+        int unfolded = shown.length - FAIR_END_TAIL;
         int i = 0;
-        while (i < steps.size()) {
-            if (i == folded && folded + 1 < unfolded) {
-                lines.add((folded + 1) + "-" + unfolded + ". " + Quantity.of(unfolded - folded, "more step")
-                        + " that follow automatically.");
-                i = unfolded;
-            }
-            if (quiet.get(i)) {
-                int until = quiet.nextClearBit(i);
-                lines.add((i + 1) + "-" + until + ". " + Quantity.of(until - i, "step")
-                        + " that change no state, until " + Form.seconds(steps.get(until - 1).nanos()) + ".");
-                i = until;
-            }
+        while (i < shown.length) {
             int from = i;
-            List<String> booted = new ArrayList<>();
-            while (i < steps.size() && steps.get(i).event() instanceof Boot boot) {
-                booted.add(boot.node());
-                i++;
-            }
-            if (booted.isEmpty()) {
-                StepRecord step = steps.get(i++);
-                String effects = words.effects(step);
-                // Say "nothing changes" only for deliveries; for commands and faults it is normal.
-                boolean silent = effects.equals(StepWords.NOTHING) && !(step.event() instanceof Event.Delivery);
-                lines.add(i + ". " + time(step) + happening(step.event()) + (silent ? "" : ": " + effects) + ".");
+            if (i == folded && folded + 1 < unfolded) {
+                i = unfolded;
+                lines.add(range(from, i, "more step") + " that follow automatically.");
+            } else if (outline.isQuiet(shown[i])) {
+                i = endOfRun(i, outline::isQuiet);
+                lines.add(range(from, i, "step") + " that change no state, until "
+                        + Form.seconds(steps.get(shown[i] - 1).nanos()) + ".");
+            } else if (isBoot(shown[i])) {
+                i = endOfRun(i, this::isBoot);
+                lines.add(boots(from, i));
             } else {
-                lines.add(booted.size() == 1
-                        ? i + ". " + booted.get(0) + " starts."
-                        : (from + 1) + "-" + i + ". " + String.join(", ", booted) + " start.");
+                lines.add(sentence(shown[i++]));
             }
         }
         lines.add(end.violation().invariant() + " is violated: " + end.violation().detail() + ".");
+        addStacks(lines);
+        if (IntStream.range(0, steps.size()).anyMatch(this::isLeftOut)) {
+            lines.add("Arrivals in mailboxes and steps of the libraries' own actors are left out; the trace has them.");
+        }
         return lines;
+    }
+
+    /** Returns the first position in {@link #shown}, from the given one on, whose step is not accepted. */
+    private int endOfRun(int from, IntPredicate accepted) {
+        int until = from;
+        while (until < shown.length && accepted.test(shown[until])) {
+            until++;
+        }
+        return until;
+    }
+
+    /** Returns the numbers and the count of the steps between two positions in {@link #shown}. */
+    private String range(int from, int until, String noun) {
+        return (shown[from] + 1) + "-" + shown[until] + ". " + Quantity.of(shown[until] - shown[from], noun);
+    }
+
+    private boolean isBoot(int step) {
+        return steps.get(step).event() instanceof Boot;
+    }
+
+    private boolean isLeftOut(int step) {
+        return outline.isMinor(step) && !(steps.get(step).event() instanceof Preempt);
+    }
+
+    private String boots(int from, int until) {
+        String names = IntStream.range(from, until)
+                .mapToObj(i -> ((Boot) steps.get(shown[i]).event()).node())
+                .collect(Collectors.joining(", "));
+        return until - from == 1
+                ? (shown[from] + 1) + ". " + names + " starts."
+                : (shown[from] + 1) + "-" + (shown[until - 1] + 1) + ". " + names + " start.";
+    }
+
+    private String sentence(int index) {
+        StepRecord step = steps.get(index);
+        String happening = (outline.isMeanwhile(index) ? "meanwhile, " : "") + happening(step.event());
+        if (step.event() instanceof Run run && run.resumesAt() != null) {
+            happening += ", where it stopped in step " + (outline.cause(index) + 1);
+        }
+        String effects = words.effects(step);
+        if (step.output().suspended()) {
+            effects = (effects.equals(StepWords.NOTHING) ? "" : effects + "; then ") + suspension(index);
+        }
+        // Say "nothing changes" only for deliveries; for commands and faults it is normal.
+        boolean silent = effects.equals(StepWords.NOTHING) && !(step.event() instanceof Event.Delivery);
+        return (index + 1) + ". " + time(step) + happening + (silent ? "" : ": " + effects) + ".";
+    }
+
+    private String suspension(int index) {
+        if (outline.preemptedAt(index) == null) {
+            return "waits";
+        }
+        int resumed = outline.resumedIn(index);
+        return "is preempted at " + outline.preemptedAt(index) + (resumed < 0 ? "" : ", until step " + (resumed + 1));
+    }
+
+    /** Adds the stacks of the threads of a deadlock, which the last step has logged. */
+    private void addStacks(List<String> lines) {
+        List<LogLine> log = steps.isEmpty() ? List.of() : steps.get(steps.size() - 1).output().log();
+        for (LogLine line : log) {
+            if (line.level().equals(LogLine.STACK) && !line.text().isEmpty()) {
+                lines.add("The stack of " + line.source() + ":");
+                Stream.of(line.text().split(LogLine.CALLED_BY)).forEach(frame -> lines.add("- " + frame));
+            }
+        }
     }
 
     private static String time(StepRecord step) {

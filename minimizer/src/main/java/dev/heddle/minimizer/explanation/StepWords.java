@@ -1,8 +1,8 @@
 package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.fault.Command;
-import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.run.NodeState.DiskUse;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Quantity;
@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -27,8 +28,11 @@ final class StepWords {
 
     /** The nodes that crash. Disk activity is described only for these nodes. */
     private final Set<String> crashing;
+    private final Predicate<Handover> internal;
 
-    StepWords(List<StepRecord> steps) {
+    /** @param internal accepts the messages and tasks that are not worth mentioning */
+    StepWords(List<StepRecord> steps, Predicate<Handover> internal) {
+        this.internal = internal;
         crashing = steps.stream()
                 .filter(step -> step.node() != null && !step.node().after().up())
                 .map(StepRecord::nodeName)
@@ -62,12 +66,32 @@ final class StepWords {
         return effects.isEmpty() ? NOTHING : String.join("; ", effects);
     }
 
-    private static List<String> started(StepRecord step) {
-        return step.output().sent().stream()
-                .filter(Run.class::isInstance)
-                .map(Run.class::cast)
-                .map(run -> "starts " + run.task() + " #" + run.occurrence())
-                .toList();
+    /** Describes the tasks that a step started for its own actor, and then those that it triggered in others. */
+    private List<String> started(StepRecord step) {
+        List<String> started = new ArrayList<>();
+        Map<String, List<String>> others = new LinkedHashMap<>();
+        for (Handover sent : step.output().sent()) {
+            if (sent instanceof Run run && run.resumesAt() == null && !internal.test(run)) {
+                if (run.owner().equals(actor(step))) {
+                    started.add("starts " + run.task() + " #" + run.occurrence());
+                } else {
+                    others.computeIfAbsent(run.task(), any -> new ArrayList<>()).add(run.owner());
+                }
+            }
+        }
+        others.forEach((task, owners) -> started.add("triggers " + task + " in " + String.join(", ", owners)));
+        return started;
+    }
+
+    /** Returns the actor or thread whose code ran in a step. */
+    private static String actor(StepRecord step) {
+        Handover handover = EventShape.handover(step.event());
+        if (handover instanceof Deliver deliver) {
+            return deliver.message().to();
+        } else if (handover instanceof Fire fire) {
+            return fire.owner();
+        }
+        return handover instanceof Run run ? run.owner() : step.nodeName();
     }
 
     /** Describes the timers that a step set. Shown only if it did nothing else, as most steps set timers. */
@@ -79,10 +103,10 @@ final class StepWords {
                 .toList();
     }
 
-    private static List<String> sent(StepRecord step, UnaryOperator<String> shown) {
+    private List<String> sent(StepRecord step, UnaryOperator<String> shown) {
         Map<String, List<String>> receivers = new LinkedHashMap<>();
         for (Handover sent : step.output().sent()) {
-            if (sent instanceof Deliver deliver) {
+            if (sent instanceof Deliver deliver && !internal.test(sent)) {
                 String text = deliver.message().text();
                 String part = shown.apply(text);
                 // A text such as '[1, 2]' has no kind.

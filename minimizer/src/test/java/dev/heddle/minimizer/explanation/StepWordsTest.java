@@ -18,16 +18,27 @@ import org.junit.jupiter.api.Test;
 
 class StepWordsTest {
     private static String effects(Handover... started) {
-        StepRecord.Output output = new StepRecord.Output(List.of(started), List.of(), List.of(), null);
+        StepRecord.Output output = new StepRecord.Output(List.of(started), List.of(), List.of(), null, false);
         NodeState state = new NodeState(true, true, Map.of(), NodeState.DiskUse.NONE);
         StepRecord step = new StepRecord(Faults.VOCABULARY.parse("deliver n1 -> n2 go #1"), Event.UNTIMED, true,
                 new NodeChange("n2", state, state), output, List.of());
-        return new StepWords(List.of(step)).effects(step);
+        return new StepWords(List.of(step), sent -> sent.line().contains("system")).effects(step);
     }
 
     @Test
     void aStartedFutureIsAnEffect() {
         assertEquals("starts Future #3", effects(new Run("n2", "Future", 3), new Fire("n2", "Tick", 1)));
+    }
+
+    @Test
+    void tasksOfOtherActorsAreGrouped() {
+        assertEquals("triggers start in n2/a, n2/b", effects(new Run("n2/a", "start", 1), new Run("n2/b", "start", 1)));
+    }
+
+    @Test
+    void bookkeepingIsNoEffect() {
+        assertEquals("nothing changes",
+                effects(new Run("n2/system", "watch", 1), new Deliver(new Envelope("n2", "n2/system", "Register", 1))));
     }
 
     @Test

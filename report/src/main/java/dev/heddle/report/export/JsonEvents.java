@@ -77,7 +77,8 @@ public final class JsonEvents implements Export {
                 .put("occurrence", envelope.occurrence())
                 .put("sent", execution.messages().get(id).sent())
                 .put("ended", ended == 0 ? null : ended)
-                .put("fate", execution.fate(id).name().toLowerCase(Locale.ROOT));
+                .put("fate", execution.fate(id).name().toLowerCase(Locale.ROOT))
+                .putIfPresent("internal", execution.messages().get(id).internal() ? true : null);
     }
 
     private static List<Json> steps(SpaceTime execution) {
@@ -105,6 +106,9 @@ public final class JsonEvents implements Export {
                 .putIfPresent("quiet", execution.isQuiet(step) ? true : null)
                 .putIfPresent("byRule", record.chosen() ? null : true)
                 .putIfPresent("message", step.message() < 0 ? null : step.message())
+                .putIfPresent("suspended", output.suspended() ? true : null)
+                .putIfPresent("preemptedAt", execution.preemptedAt(step))
+                .putIfPresent("meanwhile", execution.isMeanwhile(step) ? true : null)
                 .putIfPresent("causes", step.causes())
                 .putIfPresent("down", down ? true : null)
                 .putIfPresent("changes", changes.stream().map(change -> change(change, execution)).toList())

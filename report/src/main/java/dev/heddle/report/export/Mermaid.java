@@ -46,7 +46,8 @@ public final class Mermaid implements Export {
             }
             for (int i = 0; i < execution.messages().size(); i++) {
                 int ended = execution.messages().get(i).ended();
-                boolean message = execution.messages().get(i).delivery() instanceof Deliver;
+                boolean message = execution.messages().get(i).delivery() instanceof Deliver
+                        && !execution.messages().get(i).internal();
                 if (message && ended > 0 && execution.fate(i) != Fate.DELIVERED) {
                     lost.computeIfAbsent(ended, number -> new ArrayList<>()).add(i);
                 }
@@ -106,6 +107,9 @@ public final class Mermaid implements Export {
             String changes = changes(step);
             if (!changes.isEmpty()) {
                 lines.append(note(step.lane(), changes));
+            }
+            if (execution.preemptedAt(step) != null) {
+                lines.append(note(step.lane(), "preempted at " + execution.preemptedAt(step)));
             }
             return lines.toString();
         }

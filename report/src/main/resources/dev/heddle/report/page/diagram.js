@@ -2,7 +2,7 @@
 
 const SVG = "http://www.w3.org/2000/svg";
 const BLOCK = 64;
-/** The height of a step in a quiet period, which has no text. */
+/** The height of a step that has no text: a minor step, or one in a quiet period. */
 const QUIET = 2;
 
 function svg(name, attributes, parent) {
@@ -40,7 +40,8 @@ class Diagram {
     this.names = document.getElementById("names");
     this.marks = new Uint8Array(execution.count + 1);
     this.blocks = Array.from({length: Math.ceil((execution.count + 1) / BLOCK) + 1}, () => []);
-    execution.messages.filter(message => message.kind === "message").forEach(message => this.#index(message));
+    execution.messages.filter(message => message.kind === "message" && !message.internal)
+      .forEach(message => this.#index(message));
     this.measure();
   }
 
@@ -313,6 +314,10 @@ class Diagram {
     if (this.execution.difference?.step === number) { badges.push(["badge wrong", "first wrong step"]); }
     if (number === this.#violating()) {
       badges.push(["badge broken", this.execution.violation.stuckSince ? "last change" : "violation"]);
+    }
+    if (step.meanwhile) { badges.push(["badge", "during a preemption"]); }
+    if (step.suspended) {
+      badges.push(step.preemptedAt ? ["badge wrong", "preempted at " + step.preemptedAt] : ["badge", "waits"]);
     }
     if (step.again?.length > 0) { badges.push(["badge", "repeated"]); }
     const effects = this.narrow ? "" : this.execution.effect(step).join(", ");

@@ -1,5 +1,8 @@
 // Details of the selected step, and the state of every node after it.
 
+/** The level of the logged stack of a deadlocked thread. */
+const STACK = "STACK";
+
 class Inspector {
   constructor(execution, listener) {
     this.execution = execution;
@@ -77,6 +80,12 @@ class Inspector {
       : violation.stuckSince ? `${violation.invariant} did not come true in time`
         : `${violation.invariant} is violated here`, card);
     html("p", null, violation.detail, card);
+    for (const line of this.execution.step(number).log || []) {
+      if (line.level === STACK) {
+        const frames = line.text.split(" < ").filter(frame => frame !== "").map(frame => "\n  at " + frame);
+        html("pre", "contents", `${line.source} waits${frames.join("")}`, card).tabIndex = 0;
+      }
+    }
     return card;
   }
 
@@ -116,6 +125,9 @@ class Inspector {
         html("ins", null, clipped(change.after ?? "gone", 300), item);
       });
     }
+    if (step.suspended) {
+      html("p", null, step.preemptedAt ? `The code is preempted at ${step.preemptedAt}, and others run.` : "The code waits.", card);
+    }
     const sent = (step.sent || []).map(id => this.execution.messages[id]);
     if (sent.length > 0) {
       const list = html("ul", "sent", null, card);
@@ -123,8 +135,9 @@ class Inspector {
       if (sent.length > 50) { html("li", null, `and ${sent.length - 50} more`, list); }
     }
     (step.answers || []).forEach(answer => html("p", null, `${answer.from} answers ${answer.client}: ${clipped(answer.text, 300)}`, card));
-    if (step.log) {
-      html("pre", "contents log", step.log.map(line => `${line.source} ${line.level} ${line.text}`).join("\n"), card);
+    const log = (step.log || []).filter(line => line.level !== STACK);
+    if (log.length > 0) {
+      html("pre", "contents log", log.map(line => `${line.source} ${line.level} ${line.text}`).join("\n"), card);
     }
     if (step.uncaught) { html("pre", "contents fault", step.uncaught, card); }
     if (step.cuts) { html("p", "fault", "Cut: " + step.cuts.join(", "), card); }
@@ -135,7 +148,8 @@ class Inspector {
   #sent(message, list) {
     const item = html("li", null, null, list);
     const what = message.kind === "message" ? `sends ${kindOf(message.text)} to ${message.to}`
-      : message.kind === "timer" ? `sets the timer ${kindOf(message.text)}` : `hands over the task ${kindOf(message.text)}`;
+      : message.kind === "timer" ? `sets the timer ${kindOf(message.text)}`
+        : `hands over the task ${clipped(message.text, 80)} of ${message.to}`;
     const link = html("button", "link", what, item);
     link.type = "button";
     link.addEventListener("click", () => this.listener.pick(message));
