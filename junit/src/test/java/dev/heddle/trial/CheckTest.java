@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.AbstractActor;
-import akka.actor.typed.javadsl.Receive;
 import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
@@ -118,7 +117,7 @@ class CheckTest {
     void aRejectionClaimsNoHangingThread() {
         AssertionError error = assertThrows(AssertionError.class, () -> Heddle.check(() ->
                 Scenario.of(node("tap", n -> {
-                    Thread.currentThread().interrupt();
+                    System.exit(1);
                     return new Tap();
                 }))));
 

@@ -125,6 +125,8 @@ public final class SimulatedJvm {
         Thread thread = Thread.currentThread();
         Carrier known = Carrier.of(thread);
         Carrier carrier = known == null ? Carrier.add(thread, this) : known;
+        // Workers borrow whichever thread is idle, so all these threads look alike.
+        IdentityHashes.assign(thread, 1);
         SimulatedJvm outerJvm = carrier.jvm;
         SimulatedThread outer = carrier.running;
         ClassLoader outerLoader = thread.getContextClassLoader();
@@ -142,6 +144,11 @@ public final class SimulatedJvm {
                 Carrier.remove(carrier);
             }
         }
+    }
+
+    /** Returns true while a job of a {@link Pool} waits without a timeout. */
+    public boolean isStuck() {
+        return suspended.stream().anyMatch(thread -> thread.pool != null && thread.waitsForever());
     }
 
     /** Returns true while a thread is preempted. */

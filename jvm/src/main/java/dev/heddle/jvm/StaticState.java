@@ -65,6 +65,11 @@ public final class StaticState {
         return counters.merge(counter, 1, Integer::sum) - 1;
     }
 
+    /** Undoes the last call of {@link #next}. */
+    void giveBack(String counter) {
+        counters.merge(counter, -1, Integer::sum);
+    }
+
     /** Returns the id of a thread or worker. Ids are given out in the order in which the application asks for them. */
     long threadId(Object thread) {
         return threadIds.computeIfAbsent(thread, unknown -> threadIds.size() + 2L);
@@ -86,5 +91,20 @@ public final class StaticState {
             properties = (Properties) (defined == null ? real : defined.properties(real)).clone();
         }
         return properties;
+    }
+
+    /** Replaces the system properties. Null stands for those with which the JVM has started. */
+    void replace(Properties others) {
+        properties = others;
+    }
+
+    /** Returns a setting that was made in this JVM or while the scenario was defined, or null. */
+    Object setting(String name) {
+        Object own = values.get(name);
+        return own != null || defined == null ? own : defined.setting(name);
+    }
+
+    void set(String name, Object setting) {
+        values.put(name, setting);
     }
 }

@@ -94,6 +94,7 @@ public final class Coordinator implements AutoCloseable {
         private Outcome outcome;
         /** The number of steps that the listener was told of. */
         private long reported;
+        private boolean stuck;
 
         Execution(FairEndStrategy strategy, StepListener listener) {
             this.strategy = strategy;
@@ -148,6 +149,7 @@ public final class Coordinator implements AutoCloseable {
                 return ended(steps, strategy);
             }
             action = strategy.choose(world);
+            stuck = action == null && world.ready().isEmpty() && system.isStuck();
             return action == null ? ended(steps, strategy) : null;
         }
 
@@ -170,6 +172,8 @@ public final class Coordinator implements AutoCloseable {
         ExecutionEnd end() {
             if (!world.readiness().reached()) {
                 return ExecutionEnd.NOT_READY;
+            } else if (stuck) {
+                return ExecutionEnd.STUCK;
             } else if (strategy.fair()) {
                 return ExecutionEnd.FAIR_END;
             } else if (world.fairEnd().begun() || deliveriesUsedUp()) {

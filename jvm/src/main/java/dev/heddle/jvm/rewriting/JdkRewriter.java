@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -22,19 +21,23 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The packages in which calls and locks are intercepted. */
     private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks");
+    /** The package of the classes that run tasks. */
+    private static final String TASKS = "java/util/concurrent/";
     /** More classes in which they are intercepted, with their nested classes. These read clocks or hash objects. */
     private static final Set<String> CALLERS = Set.of(
             "java/lang/Enum", "java/lang/Object", "java/lang/Thread", "java/time/Clock", "java/util/AbstractList",
-            "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays", "java/util/Calendar",
-            "java/util/Collections", "java/util/Date", "java/util/GregorianCalendar", "java/util/HashMap",
-            "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/ImmutableCollections", "java/util/Objects",
-            "java/util/Random", "java/util/Timer", "java/util/TimerTask", "java/util/TimerThread",
-            "java/util/WeakHashMap", "sun/util/locale/provider/CalendarProviderImpl");
+            "java/util/AbstractMap", "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays",
+            "java/util/Calendar", "java/util/Collections", "java/util/Date", "java/util/GregorianCalendar",
+            "java/util/HashMap", "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/ImmutableCollections",
+            "java/util/KeyValueHolder", "java/util/Objects", "java/util/Random", "java/util/Timer",
+            "java/util/TimerTask", "java/util/TimerThread", "java/util/TreeMap", "java/util/WeakHashMap",
+            "sun/util/locale/provider/CalendarProviderImpl");
 
     private final Handlers handlers;
     private final CallSites callSites;
@@ -42,12 +45,14 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     private final Set<String> owners = new HashSet<>();
     private volatile Throwable failure;
 
-    private JdkRewriter(Handlers handlers) {
+    JdkRewriter(Handlers handlers) {
         this.handlers = handlers;
         callSites = new CallSites(handlers, null, Forwarding::callThroughBridge);
         for (Interception one : handlers.all()) {
             if (one.callers() == Intercept.Callers.JDK && one.kind() != Interception.Kind.CALL) {
                 owners.add(one.owner());
+                // A class may keep a static field in a nested class, which it initializes on first use.
+                owners.add(one.owner().replaceFirst("\\$.*", ""));
             }
         }
     }
@@ -58,7 +63,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
     public static void install(Instrumentation jvm, Handlers handlers) {
-        Set<Method> called = new HashSet<>(List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR)));
+        Set<Method> called = new HashSet<>(
+                List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR), handlers.get(Handlers.Fixed.CAUGHT)));
         for (Interception one : handlers.all()) {
             called.add(one.handler());
             called.add(one.guard() == null ? one.handler() : one.guard());
@@ -72,7 +78,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private void rewriteLoadedClasses(Instrumentation jvm) throws UnmodifiableClassException {
+    void rewriteLoadedClasses(Instrumentation jvm) throws UnmodifiableClassException {
         for (String owner : owners) {
             load(owner);
         }
@@ -89,10 +95,15 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
         for (Interception one : handlers.all()) {
             if (one.required() != null && !callSites.matched().contains(one.required())) {
-                throw new IllegalStateException("Heddle does not fit Java " + Runtime.version() + ", which has no "
-                        + one.required() + "; use an older JDK, from 17 on");
+                throw lacks(one.required().replace("|", " or "));
             }
         }
+    }
+
+    /** Returns the exception for a member that Heddle needs and this JDK does not have. */
+    public static IllegalStateException lacks(String member) {
+        return new IllegalStateException("Heddle does not fit Java " + Runtime.version() + ", which has no " + member
+                + "; use an older JDK, from 17 on");
     }
 
     /** Loads a class of the JDK, if this version has it, so that a missing member is noticed at once. */
@@ -127,9 +138,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     private byte[] rewrite(byte[] bytes) {
-        ClassReader reader = new ClassReader(bytes);
-        ClassNode type = new ClassNode();
-        reader.accept(type, 0);
+        ClassNode type = Code.read(bytes, 0);
         boolean caller = isCaller(type.name);
         for (MethodNode method : type.methods) {
             // An initializer runs once, so it must not keep anything that belongs to one process.
@@ -137,26 +146,36 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 if (caller) {
                     callSites.rewrite(type, method);
                 }
+                if (type.name.startsWith(TASKS)) {
+                    passOnCrashes(method);
+                }
                 replaceReads(method);
                 interceptBody(type, method);
             }
         }
-        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
     }
 
+    /**
+     * Keeps a pool from treating the crash of its node as the failure of a task, after which it would run callbacks and
+     * further tasks. The {@code finally} blocks of the JDK still run, because they release locks that nodes share.
+     */
+    private void passOnCrashes(MethodNode method) {
+        Set<LabelNode> done = new HashSet<>();
+        for (TryCatchBlockNode block : method.tryCatchBlocks) {
+            if ("java/lang/Throwable".equals(block.type) && done.add(block.handler)) {
+                method.instructions.insertBefore(Code.instructionAt(block.handler),
+                        Code.of(new InsnNode(DUP), Forwarding.callThroughBridge(handlers.get(Handlers.Fixed.CAUGHT))));
+            }
+        }
+    }
+
     private void replaceReads(MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction.getOpcode() == GETSTATIC && instruction instanceof FieldInsnNode field) {
-                for (Interception one : handlers.named(field.name)) {
-                    if (one.kind() == Interception.Kind.READ && one.owner().equals(field.owner)) {
-                        InsnList code = Code.cast(one.handler(), Type.getType(field.desc));
-                        code.insert(Forwarding.callThroughBridge(one.handler()));
-                        method.instructions.insert(instruction, code);
-                        callSites.matches(one);
-                    }
-                }
+            if (instruction.getOpcode() == GETSTATIC) {
+                callSites.replaceRead(method, (FieldInsnNode) instruction);
             }
         }
     }
@@ -180,6 +199,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 }
                 method.instructions.insert(code);
                 callSites.matches(one);
+                return;
             }
         }
     }
