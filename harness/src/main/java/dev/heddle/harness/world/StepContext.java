@@ -57,9 +57,12 @@ final class StepContext {
         acted(receiver.node());
     }
 
+    /** Records that no code runs, unless a resumed thread is about to continue the step. */
     void end() {
-        running = null;
-        handled = null;
+        if (!threads.isHandingOver()) {
+            running = null;
+            handled = null;
+        }
     }
 
     /** Returns the message, timer or task that the running code handles, or null. */

@@ -110,6 +110,7 @@ public final class World implements Cluster {
     /** Ends the faults of the current step and discards the caches. May be called repeatedly. */
     public void endStep() {
         if (!threads().isHandingOver()) {
+            context.end();
             threads().endStep();
             pendingEvents.endStep();
             views.forget();

@@ -1,17 +1,22 @@
 package dev.heddle.harness.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.toy.ToyTask;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExecutionThreadsTest {
     private final Bench bench = Bench.up(2, NetworkKind.FIFO);
     private final List<Thread> threads = new ArrayList<>();
+    private final List<Thread> foreign = new ArrayList<>();
 
     /** Returns a message to n1 whose handler sleeps for a second. */
     private ToyMessage nap() {
@@ -78,6 +84,18 @@ class ExecutionThreadsTest {
     }
 
     @Test
+    void resumedCodeIsStillTheHandlerOfItsMessage() {
+        Port port = bench.world.port();
+        List<Object> seen = new ArrayList<>();
+        ToyMessage nap = bench.send("n2", "n1", "nap", () -> {
+            bench.threads.sleep(1);
+            Collections.addAll(seen, port.running(), port.handled(), port.random());
+        });
+        run(() -> bench.apply(nap), () -> assertNull(port.running()), () -> bench.follow("fire n1 wake-up #1"));
+        assertEquals(List.of(bench.at("n1"), nap, bench.node("n1").random()), seen);
+    }
+
+    @Test
     void aCrashEndsTheHandler() {
         ToyMessage nap = nap();
         run(() -> bench.apply(nap), () -> bench.crash("n1"), () -> bench.recover("n1"));
@@ -102,6 +120,62 @@ class ExecutionThreadsTest {
                 assertThrows(IllegalStateException.class, () -> run(() -> bench.apply(nap), failing));
         assertEquals("expected", thrown.getMessage());
         assertEquals(List.of("sleeps", "over"), bench.log);
+    }
+
+    /** Returns a task that starts a thread of the application, which leaves the execution when its body has ended. */
+    private ToyTask foreign(String name, Runnable body) {
+        Thread thread = new Thread(() -> {
+            try {
+                body.run();
+            } catch (PowerLoss crashed) {
+                bench.log.add("crashed");
+            }
+            bench.world.threads().leave();
+        });
+        foreign.add(thread);
+        ToyTask task = new ToyTask(bench.at("n1"), name, () -> {
+            bench.world.threads().started(thread);
+            bench.world.threads().resume(() -> thread);
+        });
+        bench.world.port().submit(task);
+        return task;
+    }
+
+    @Test
+    void aThreadOfTheApplicationRunsWithinAStepAndNeverRunsTheLoop() {
+        ToyTask first = foreign("first", this::sleepAndWrite);
+        ToyTask second = foreign("second", () -> bench.log.add("second"));
+        run(() -> bench.apply(first),
+                () -> assertEquals(List.of("sleeps"), bench.log),
+                () -> bench.apply(second),
+                () -> assertTrue(bench.follow("fire n1 wake-up #1")),
+                () -> bench.log.add("end"));
+        assertEquals(List.of("sleeps", "second", "awake", "over", "end"), bench.log);
+        assertEquals(Set.of(Thread.currentThread()), Set.copyOf(threads));
+        assertTrue(foreign.stream().noneMatch(Thread::isAlive));
+    }
+
+    @Test
+    void aCrashEndsAThreadOfTheApplication() {
+        ToyTask task = foreign("thread", this::sleepAndWrite);
+        run(() -> bench.apply(task), () -> bench.crash("n1"));
+        assertEquals(List.of("sleeps", "over", "crashed", "stop n1"), bench.log);
+    }
+
+    @Test
+    void theEndOfTheExecutionEndsAThreadOfTheApplication() {
+        ToyTask task = foreign("thread", this::sleepAndWrite);
+        run(() -> bench.apply(task));
+        assertEquals(List.of("sleeps", "over", "crashed"), bench.log);
+        assertFalse(foreign.get(0).isAlive());
+    }
+
+    @Test
+    void anErrorInAThreadOfTheApplicationEndsTheExecution() {
+        Error error = new AssertionError("expected");
+        ToyTask task = foreign("thread", () -> bench.world.threads().fail(error));
+        assertSame(error, assertThrows(Error.class, () -> run(() -> bench.apply(task), () -> bench.log.add("later"))));
+        assertEquals(List.of(), bench.log);
     }
 
     /** The schedule records a plain delivery, so the step must be the same as without the fault. */
