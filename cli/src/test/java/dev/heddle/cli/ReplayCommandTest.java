@@ -186,6 +186,16 @@ class ReplayCommandTest {
     }
 
     @Test
+    void traceIsWrittenIfTheScenarioFails() throws IOException {
+        Path failing = file("failing.schedule", VIOLATING.replace("greedy-45", ToyTargets.SENSELESS));
+        Path trace = folder.resolve("failing.trace");
+        assertEquals(ExitCode.USAGE, replay(failing, "--trace", trace).exit());
+        String text = Files.readString(trace);
+        assertTrue(text.contains("# The execution ends with an error: the invariant sane threw "), text);
+        assertTrue(text.contains("\nboot n2\n"), text);
+    }
+
+    @Test
     void traceCanBeWrittenToASymlinkOrDevice() throws IOException {
         Path file = file("target.trace", "");
         Path link = Files.createSymbolicLink(folder.resolve("link.trace"), file);

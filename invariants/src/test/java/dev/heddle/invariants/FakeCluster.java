@@ -2,6 +2,7 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ final class FakeCluster implements Cluster {
     final NodeView[] views;
     final List<ClientEvent> clients = new ArrayList<>();
     Failure failure;
+    Deadlock deadlock;
     boolean faultFree = true;
     boolean simulated;
     boolean startedBeforeCommands = true;
@@ -68,6 +70,11 @@ final class FakeCluster implements Cluster {
     @Override
     public boolean faultFree() {
         return faultFree;
+    }
+
+    @Override
+    public Deadlock deadlock() {
+        return deadlock;
     }
 
     @Override

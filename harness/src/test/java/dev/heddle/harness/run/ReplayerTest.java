@@ -19,6 +19,8 @@ import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.LogLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,5 +179,23 @@ class ReplayerTest {
                         () -> Replayer.checkNames(schedule, List.of("n1", "n2", "n3")))
                 .getMessage();
         assertTrue(message.startsWith("event 2: unknown node 'n4' (known nodes: n1, n2, n3)"), message);
+    }
+
+    @Test
+    void theStepInWhichTheScenarioFailsIsRecordedWithItsLog() {
+        ToyTarget target = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
+            if (node.index() == 1) {
+                world.log().add(node.endpoint(), "ERROR", "no database");
+                throw HookError.threw("the start of n2", new IllegalStateException());
+            }
+        });
+        ExecutionRecorder recorder = new ExecutionRecorder();
+        Schedule schedule = Script.schedule(Script.TWO_LEADERS);
+        try (Replayer replayer = new Replayer(target, List.of(), schedule.header())) {
+            assertThrows(HookError.class, () -> replayer.strict(schedule, recorder));
+        }
+        List<StepRecord> steps = recorder.record().steps();
+        assertEquals(List.of("boot n1", "boot n2"), steps.stream().map(step -> step.event().line()).toList());
+        assertEquals(List.of(new LogLine("n2", "ERROR", "no database")), steps.get(1).output().log());
     }
 }

@@ -132,6 +132,16 @@ public final class Bench {
         });
     }
 
+    /** Lets everything happen that is due in simulated time, and returns the lines of the steps. */
+    public List<String> runToEnd() {
+        List<String> lines = new ArrayList<>();
+        while (world.time().next() != null) {
+            world.apply(world.time().next());
+            lines.add(world.history().current().toEvent().line());
+        }
+        return lines;
+    }
+
     public void apply(Action action) {
         world.apply(action);
     }

@@ -1,0 +1,172 @@
+package dev.heddle.harness.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Latency;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleException;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.toy.RacyTarget;
+import dev.heddle.harness.toy.Script;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PreemptionTest {
+    private static final RacyTarget TARGET = new RacyTarget();
+    private static final String LOST_UPDATE = """
+            boot n1
+            command c1 -> n1 add
+            preempt n1 at Counter.java:7
+            deliver c1 -> n1 add #1
+            run n1 add#1
+            run n1 resume at Counter.java:7#1
+            """;
+
+    private final List<String> trace = new ArrayList<>();
+
+    private Outcome replay(String events, List<Invariant> invariants) {
+        Schedule schedule = new Schedule(Header.of("racy", 1, 1), Script.events(events));
+        try (Replayer replayer = new Replayer(TARGET, invariants, schedule.header())) {
+            return replayer.strict(schedule, new TraceWriter(trace::add)).outcome();
+        }
+    }
+
+    @Test
+    void othersRunWhileAHandlerIsPreempted() {
+        assertInstanceOf(Outcome.Violated.class, replay(LOST_UPDATE, TARGET.invariants()));
+        assertEquals("""
+                preempt n1 at Counter.java:7
+                deliver c1 -> n1 add #1
+                  submit n1 add#1
+                  submit n1 resume at Counter.java:7#1
+                run n1 add#1
+                  n1 count: 0 -> 1
+                  n1 added: 0 -> 1
+                run n1 resume at Counter.java:7#1
+                  n1 added: 1 -> 2""",
+                String.join("\n", trace.subList(trace.indexOf("preempt n1 at Counter.java:7"), trace.size())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1/other at Counter.java:7", "n1 at Counter.java:8", "n1 at Counter.java:7 #2"})
+    void aPlanAppliesOnlyToItsActorPlaceAndOccurrence(String other) {
+        Outcome outcome = replay(LOST_UPDATE.replace("n1 at Counter.java:7\n", other + "\n"), TARGET.invariants());
+        assertEquals(6, assertInstanceOf(Outcome.Diverged.class, outcome).divergence().event());
+    }
+
+    @Test
+    void aPlanWaitsForItsOccurrenceAndIsUsedOnce() {
+        replay("""
+                boot n1
+                preempt n1 at Counter.java:7 #2
+                command c1 -> n1 add
+                command c1 -> n1 add
+                command c1 -> n1 add
+                deliver c1 -> n1 add #1
+                deliver c1 -> n1 add #2
+                run n1 resume at Counter.java:7#1
+                deliver c1 -> n1 add #3
+                """, List.of());
+        assertEquals(List.of("deliver c1 -> n1 add #1", "deliver c1 -> n1 add #2",
+                        "  submit n1 resume at Counter.java:7#1", "deliver c1 -> n1 add #3"),
+                trace.stream().filter(line -> line.matches("deliver.*|  submit n1 resume.*")).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"preempt n1", "preempt n1 in A.java:1", "preempt n1 at A.java:1 2", "hold n1 for 5s",
+        "hold n1 5ms"})
+    void malformedLinesAreRefused(String line) {
+        assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse(line));
+    }
+
+    @Test
+    void stateIsNotCheckedWhileAHandlerIsPreempted() {
+        List<Invariant> whole = List.of(new RacyTarget.Always("whole", counter -> !counter.halfDone));
+        assertInstanceOf(Outcome.Passed.class, replay(LOST_UPDATE, whole));
+        assertInstanceOf(Outcome.Passed.class, replay(LOST_UPDATE.replaceAll("run n1 resume.*", ""), whole));
+    }
+
+    @Test
+    void eventsAreCheckedWhileAHandlerIsPreempted() {
+        Invariant oneCommand = new Invariant() {
+            @Override
+            public String id() {
+                return "event";
+            }
+
+            @Override
+            public boolean builtIn() {
+                return true;
+            }
+
+            @Override
+            public EventMonitor newMonitor() {
+                return (cluster, acted) -> cluster.clients().size() < 2 ? null : Violation.of(id(), List.of(), "two");
+            }
+        };
+        Outcome outcome =
+                replay(LOST_UPDATE.replace("run n1 add#1", "command c2 -> n1 add"), List.of(oneCommand));
+        assertFalse(assertInstanceOf(Outcome.Violated.class, outcome).violation().advice().isEmpty());
+        assertFalse(trace.contains("run n1 resume at Counter.java:7#1"));
+    }
+
+    @Test
+    void aCrashEndsAPreemptedHandler() {
+        String events = LOST_UPDATE.replace("run n1 add#1", "crash n1\nrecover n1");
+        Outcome outcome = replay(events, TARGET.invariants());
+        assertEquals("n1 has no such task pending",
+                assertInstanceOf(Outcome.Diverged.class, outcome).divergence().hindrance());
+    }
+
+    /** The trace of a replay has one more step for each preemption, in which it is planned. */
+    @ParameterizedTest
+    @CsvSource({"ASYNCHRONOUS, 1", "SIMULATED, 1", "ASYNCHRONOUS, 4", "SIMULATED, 4"})
+    void aSearchInsertsItsPreemptionsIntoTheSchedule(Timing.Model model, int checkEvery) throws ScheduleException {
+        RunOptions options = RunOptions.on(NetworkKind.FIFO)
+                .withTiming(new Timing(model, Latency.DATACENTER)).withCheckEvery(checkEvery);
+        FuzzSettings settings = new FuzzSettings(TARGET.workload(), 2, 8, Set.of(), Map.of());
+        int finds = 0;
+        try (Coordinator search = new Coordinator(TARGET, TARGET.invariants(), options);
+                Replayer replayer = new Replayer(TARGET, TARGET.invariants(), options)) {
+            for (int i = 0; i < 150; i++) {
+                NumberedExecution execution = new NumberedExecution(1, i);
+                List<String> found = new ArrayList<>();
+                Outcome outcome = execution.run(
+                        search, Strategies.all().get(0).create(settings, execution.rng()), new TraceWriter(found::add));
+                if (outcome instanceof Outcome.Violated) {
+                    finds++;
+                    Header header = Header.of("racy", 1, search.world().seed()).withTiming(options.timing());
+                    String text = ScheduleFormat.write(new Schedule(header, search.events()));
+                    assertTrue(text.contains("preempt n1 at Counter.java:7"), text);
+                    trace.clear();
+                    Schedule read = ScheduleFormat.parse(text, "find", Faults.VOCABULARY);
+                    assertEquals(outcome, replayer.strict(read, new TraceWriter(trace::add)).outcome(), text);
+                    trace.removeIf(line -> line.contains("preempt n1"));
+                    assertEquals(found, trace, text);
+                    assertEquals(text, ScheduleFormat.write(new Schedule(header, replayer.coordinator().events())));
+                }
+            }
+        }
+        assertTrue(finds > 0);
+    }
+}
