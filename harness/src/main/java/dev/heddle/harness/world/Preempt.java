@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A preemption: the next time that an actor, one of its tasks or a thread reaches a place in the code, it stops there
@@ -43,6 +44,15 @@ public record Preempt(String owner, String place, int occurrence) implements Ext
     @Override
     public boolean faultFree() {
         return true;
+    }
+
+    /** Returns earlier occurrences, which make the steps that only pass the place unnecessary. */
+    @Override
+    public List<Event> milderForms() {
+        return IntStream.of(occurrence - 1, occurrence / 2, 1).distinct()
+                .filter(earlier -> earlier >= 1 && earlier < occurrence)
+                .<Event>mapToObj(earlier -> new Preempt(owner, place, earlier))
+                .toList();
     }
 
     @Override
