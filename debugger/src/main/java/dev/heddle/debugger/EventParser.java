@@ -4,6 +4,7 @@ import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Run;
@@ -104,7 +105,8 @@ public final class EventParser {
         if (!item.ready()) {
             throw new DebuggerException("'" + item.event().line() + "' is not possible now: " + item.blockedReason());
         }
-        return item.event();
+        boolean onlyArrives = (verb.equals("arrive") || verb.equals("expire")) && !(item.event() instanceof Run);
+        return onlyArrives ? new Arrive(item.event()) : item.event();
     }
 
     private static boolean isFullLine(String verb, String rest) {
@@ -119,8 +121,8 @@ public final class EventParser {
     /** Returns the kinds of pending items that a verb accepts. */
     private static List<Class<? extends Event>> kinds(String verb) {
         return switch (verb) {
-            case "deliver", "drop", "duplicate" -> List.of(Deliver.class);
-            case "fire" -> List.of(Fire.class);
+            case "deliver", "arrive", "drop", "duplicate" -> List.of(Deliver.class);
+            case "fire", "expire" -> List.of(Fire.class);
             case "run" -> List.of(Run.class);
             default -> List.of();
         };

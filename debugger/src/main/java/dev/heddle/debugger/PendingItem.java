@@ -6,7 +6,7 @@ import dev.heddle.harness.world.Handover;
  * A pending message, timer or task.
  *
  * @param number its number in the list, from 1, which is valid until the next step
- * @param group the heading in the list: {@code n1 -> n2}, {@code timers} or {@code tasks}
+ * @param group the heading in the list: {@code n1 -> n2}, {@code timers} or {@code mailboxes and tasks}
  * @param event the event that delivers it
  * @param note a remark, or empty
  * @param blockedReason the reason why it cannot be delivered now, or empty

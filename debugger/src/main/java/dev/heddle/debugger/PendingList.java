@@ -14,13 +14,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Lists everything pending in a world: messages by sender and receiver, then timers, then ready work. */
+/** Lists everything pending in a world: messages by sender and receiver, then timers, then work inside the nodes. */
 final class PendingList {
     private static final Comparator<Endpoint> BY_NODE = Comparator.<Endpoint>comparingInt(
                     e -> e.node() == null ? Integer.MAX_VALUE : e.node().index())
             .thenComparing(Endpoint::name);
     private static final Comparator<Channel> BY_ENDS =
             Comparator.comparing(Channel::from, BY_NODE).thenComparing(Channel::to, BY_NODE);
+    private static final String INSIDE = "mailboxes and tasks";
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final World world;
@@ -72,7 +73,12 @@ final class PendingList {
 
     private void ready() {
         for (Pending ready : world.ready()) {
-            add("mailboxes and tasks", (Handover) ready.toEvent(), due(ready), "");
+            add(INSIDE, (Handover) ready.toEvent(), due(ready), "");
+        }
+        for (Pending queued : world.history().created()) {
+            if (queued.isQueued() && !world.ready().contains(queued)) {
+                add(INSIDE, (Handover) queued.toEvent(), "", "behind other work");
+            }
         }
     }
 

@@ -18,6 +18,8 @@ import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.Task;
 import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -38,6 +40,7 @@ public record Counters(long limit, Supplier<String> mark) implements Target {
     }
 
     private static final class State implements NodeView {
+        private final Deque<Count> mailbox = new ArrayDeque<>();
         private long count;
         private long notes;
 
@@ -78,7 +81,20 @@ public record Counters(long limit, Supplier<String> mark) implements Target {
 
         @Override
         protected void perform() {
+            Deque<Count> mailbox = ((State) to().node().handle()).mailbox;
+            world.port().queue(this);
+            mailbox.add(this);
+            if (mailbox.size() == 1) {
+                world.port().ready(this, this::handle);
+            }
+        }
+
+        private void handle() {
             State state = (State) to().node().handle();
+            state.mailbox.remove();
+            if (!state.mailbox.isEmpty()) {
+                world.port().ready(state.mailbox.peek(), state.mailbox.peek()::handle);
+            }
             state.count = value;
             if (value % 2 == 0) {
                 world.port().submit(new Task(to()) {

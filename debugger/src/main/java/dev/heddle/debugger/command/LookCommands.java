@@ -65,9 +65,12 @@ final class LookCommands {
         session.inspect(LookCommands::cuts).forEach(view::text);
     }
 
-    /** Formats an item without its sender and receiver, which the group heading shows. */
+    /** Formats an item, without its sender and receiver if the group heading shows them. */
     private static String shown(PendingItem item) {
-        return item.event() instanceof Deliver ? item.name().substring(item.group().length() + 1) : item.event().line();
+        String ends = item.group() + " ";
+        return item.name().startsWith(ends) && item.event() instanceof Deliver
+                ? item.name().substring(ends.length())
+                : item.event().line();
     }
 
     private static List<String> cuts(World world) {

@@ -8,6 +8,7 @@ import dev.heddle.harness.run.TraceWriter;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.Run;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,10 @@ final class Presentation {
             effect(line(node, step));
         }
         TraceWriter.effects(record).stream().skip(appears ? changes(node, step) : 0).forEach(this::effect);
+        if (record.output().suspended()) {
+            Run resumption = record.output().resumption();
+            effect(resumption == null ? "waits" : "is preempted at " + resumption.resumesAt());
+        }
     }
 
     /** Returns the number of fields that a step changed. These come first in its list of effects. */

@@ -308,4 +308,18 @@ class CommandsTest {
         assertTrue(debugger.interpreter().execute(""));
         assertFalse(debugger.interpreter().execute("quit"));
     }
+
+    @Test
+    void messagesWaitInAMailbox() {
+        TestDebugger mail = new TestDebugger(Counters.upTo(100), "boot n1");
+        mail.say("step", "command n1 1", "command n1 3");
+        assertTrue(mail.say("arrive 1").contains("arrive c1 -> n1 Count{1} #1"));
+        assertTrue(mail.say("1").contains("instead of 'deliver c1 -> n1 Count{3} #1'"));
+        assertTrue(mail.say("pending").endsWith("""
+                mailboxes and tasks
+                   2  deliver c1 -> n1 Count{1} #1
+                   3  deliver c1 -> n1 Count{3} #1  (waits: behind other work)"""), mail.say("pending"));
+        assertTrue(mail.refused("3").contains("is not possible now: behind other work"));
+        assertTrue(mail.say("2").contains("n1 count: 0 -> 1"));
+    }
 }

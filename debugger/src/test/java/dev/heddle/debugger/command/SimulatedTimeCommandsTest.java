@@ -45,6 +45,14 @@ class SimulatedTimeCommandsTest {
     }
 
     @Test
+    void holdsAndPreemptionsCanBeAdded() {
+        debugger.say("goto 4");
+        assertTrue(debugger.say("hold n2 for 10ms", "until arrive").contains("arrive n1 -> n2 Count{1} #1"));
+        assertTrue(debugger.say("until deliver n1 -> n2 Count{1} #1").contains("at 0.06s deliver"));
+        assertTrue(debugger.say("preempt n2 at Counter.java:7").contains("at 0.06s preempt n2 at Counter.java:7"));
+    }
+
+    @Test
     void messagesCannotBeDeliveredEarly() {
         debugger.say("until 0.1s");
         assertTrue(debugger.refused("1").contains("happen when they are due; change that with"));

@@ -4,6 +4,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.LogLine;
+import dev.heddle.harness.world.Run;
 import java.util.List;
 
 /**
@@ -30,6 +31,16 @@ public record StepRecord(
             sent = List.copyOf(sent);
             answers = List.copyOf(answers);
             log = List.copyOf(log);
+        }
+
+        /** Returns the task that will continue the code of the step, or null if that was not preempted. */
+        public Run resumption() {
+            for (Handover created : sent) {
+                if (created instanceof Run run && run.resumesAt() != null) {
+                    return run;
+                }
+            }
+            return null;
         }
     }
 

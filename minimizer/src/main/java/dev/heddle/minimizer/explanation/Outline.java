@@ -114,12 +114,7 @@ public final class Outline {
     }
 
     private Run resumption(int step) {
-        for (Handover sent : steps.get(step).output().sent()) {
-            if (sent instanceof Run run && run.resumesAt() != null) {
-                return run;
-            }
-        }
-        return null;
+        return steps.get(step).output().resumption();
     }
 
     private void markPreemption(int step, BitSet preemptions) {
