@@ -81,7 +81,7 @@ class SpaceTimeTest {
                 changes(last(execution)));
         int parcel = message(execution, "Parcel{go}");
         Handover delivery = (Handover) Faults.VOCABULARY.parse("deliver n1 -> n2 Parcel{go} #1");
-        assertEquals(new Message(delivery, 4, 5), execution.messages().get(parcel));
+        assertEquals(new Message(delivery, 4, 5, false), execution.messages().get(parcel));
         assertEquals(Fate.DELIVERED, execution.fate(parcel));
         assertEquals(parcel, last(execution).message());
         assertEquals(Fate.PENDING, fate(execution, "Alarm"));
