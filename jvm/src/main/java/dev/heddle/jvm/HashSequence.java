@@ -9,6 +9,9 @@ import java.util.Map;
  * not depend on what the JDK hashes when it first needs something.
  */
 final class HashSequence {
+    /** Guice names classes by the hashes of these objects. New names in each execution would fill the memory. */
+    private static final String GENERATORS = "com.google.inject.internal.aop.";
+
     private final Map<String, int[]> counts = new HashMap<>();
 
     /** The first object of a class may be a singleton that outlives the execution, so it does not follow the seed. */
@@ -18,6 +21,7 @@ final class HashSequence {
             count = new int[1];
             counts.put(className, count);
         }
-        return Mix64.mix((count[0] == 0 ? 0 : seed) + className.hashCode(), count[0]++);
+        boolean seeded = count[0] > 0 && !className.startsWith(GENERATORS);
+        return Mix64.mix((seeded ? seed : 0) + className.hashCode(), count[0]++);
     }
 }

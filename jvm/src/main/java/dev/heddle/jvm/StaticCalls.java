@@ -16,6 +16,7 @@ import javax.management.MBeanServerFactory;
 /** The JDK's own static state, and the ways to reach the static fields of a class without naming it. */
 public final class StaticCalls {
     private static final String FIELD = "java.lang.reflect.Field.";
+    private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";
 
     private StaticCalls() {}
 
@@ -138,5 +139,21 @@ public final class StaticCalls {
         if (field != null && Modifier.isStatic(field.getModifiers())) {
             Instructions.useStatics(field.getDeclaringClass());
         }
+    }
+
+    /** A handle shows the values that were loaded last, so it is exact only if it is used at once or in its class. */
+    @Intercept.BeforeCall(value = {LOOKUP + "findStaticVarHandle", LOOKUP + "findStaticGetter",
+        LOOKUP + "findStaticSetter", LOOKUP + "ensureInitialized", "sun.misc.Unsafe.ensureClassInitialized"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeHandle(Object lookup, Class<?> type) {
+        if (type != null) {
+            Instructions.useStatics(type);
+        }
+    }
+
+    @Intercept.BeforeCall(value = {LOOKUP + "unreflectVarHandle", LOOKUP + "unreflectGetter",
+        LOOKUP + "unreflectSetter", "sun.misc.Unsafe.staticFieldBase"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeHandle(Object lookup, Field field) {
+        beforeAccess(field);
     }
 }

@@ -48,10 +48,10 @@ class DeadlockTest {
         assertEquals("""
                 deadlock: n1/b waits for n1/a at DeadlockTest.lockFirst, \
                 and n1/a waits for n1/b at DeadlockTest.monitorFirst
-                n1/b STACK DeadlockTest.lockFirst
-                n1/b STACK DeadlockTest.lambda$twoThreadsTakeTwoLocksInOppositeOrders
-                n1/a STACK DeadlockTest.monitorFirst
-                n1/a STACK DeadlockTest.lambda$twoThreadsTakeTwoLocksInOppositeOrders""", report(() -> {
+                n1/b STACK DeadlockTest.lockFirst < \
+                DeadlockTest.lambda$twoThreadsTakeTwoLocksInOppositeOrders
+                n1/a STACK DeadlockTest.monitorFirst < \
+                DeadlockTest.lambda$twoThreadsTakeTwoLocksInOppositeOrders""", report(() -> {
             Object monitor = new Object();
             Lock lock = new ReentrantLock();
             start("a", () -> monitorFirst(monitor, lock));
@@ -81,8 +81,8 @@ class DeadlockTest {
         assertEquals("""
                 deadlock: all threads of the pool of n1/pool-1-thread-1 wait for work that needs one of them: \
                 n1/pool-1-thread-1 at DeadlockTest.awaitOwnPool
-                n1/pool-1-thread-1 STACK DeadlockTest.awaitOwnPool
-                n1/pool-1-thread-1 STACK DeadlockTest.lambda$allThreadsOfAnExecutorWaitForItsQueue""", report(() -> {
+                n1/pool-1-thread-1 STACK DeadlockTest.awaitOwnPool < \
+                DeadlockTest.lambda$allThreadsOfAnExecutorWaitForItsQueue""", report(() -> {
             Executor pool = Executors.newFixedThreadPool(1);
             pool.execute(() -> awaitOwnPool(pool));
         }));
@@ -93,8 +93,8 @@ class DeadlockTest {
         assertEquals("""
                 deadlock: all threads of dispatcher wait for work that needs one of them: \
                 n1 at DeadlockTest.awaitOwnPool
-                n1 STACK DeadlockTest.awaitOwnPool
-                n1 STACK DeadlockTest.lambda$allThreadsOfADispatcherWaitForItsQueue""", report(() -> {
+                n1 STACK DeadlockTest.awaitOwnPool < \
+                DeadlockTest.lambda$allThreadsOfADispatcherWaitForItsQueue""", report(() -> {
             Executor pool = new Pool(SimulatedProcess.current(), new Pool.Kind("dispatcher", 1, false));
             pool.execute(() -> awaitOwnPool(pool));
         }));

@@ -95,8 +95,8 @@ class RefusalTest {
 
     @Test
     void theEndOfTheJvm() {
-        assertRefused("called System.exit", () -> System.exit(1));
-        assertRefused("called System.exit", () -> Runtime.getRuntime().halt(1));
+        assertRefused("tried to end the JVM", () -> System.exit(1));
+        assertRefused("tried to end the JVM", () -> Runtime.getRuntime().halt(1));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.invoke.MethodHandles;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.time.ZoneId;
@@ -28,6 +29,8 @@ import java.util.concurrent.locks.LockSupport;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 
 /** Static fields and the JDK's settings belong to one process. */
 @ExtendWith(Rewritten.class)
@@ -101,6 +104,26 @@ class StaticStateTest {
             Thread.sleep(1_000);
             note(count.get(null) + " " + sum.get(null));
         }));
+    }
+
+    @Test
+    void aHandleSeesAnInitializedField() {
+        assertEquals("0.5", inEachProcess(() ->
+                note(MethodHandles.lookup().findStaticVarHandle(Counter.class, "sum", double.class).get())));
+    }
+
+    @Test
+    void eachProcessMayGenerateTheSameClass() {
+        ClassWriter type = new ClassWriter(0);
+        type.visit(Opcodes.V17, 0, "dev/heddle/programs/Generated", null, "java/lang/Object", null);
+        byte[] bytes = type.toByteArray();
+        var loader = new ClassLoader() {
+            Class<?> define() {
+                return defineClass(null, bytes, 0, bytes.length);
+            }
+        };
+        assertEquals("Generated Generated", inEachProcess(() -> note(
+                MethodHandles.lookup().defineClass(bytes).getSimpleName() + " " + loader.define().getSimpleName())));
     }
 
     @Test
