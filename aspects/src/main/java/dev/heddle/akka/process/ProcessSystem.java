@@ -2,7 +2,6 @@ package dev.heddle.akka.process;
 
 import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
-import akka.actor.Nobody$;
 import akka.remote.RemoteActorRefProvider;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.runtime.StaticCounters;
@@ -40,6 +39,10 @@ public final class ProcessSystem extends ScenarioSystem {
         if (!world.simulated() || world.udp()) {
             throw HookError.wrong("the scenario", "is a cluster, which needs simulated time and the"
                     + " fifo network; remove --timing and --network");
+        }
+        if (scenario.loader().getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
+            throw HookError.wrong("the scenario", "is a cluster, but the class path has no akka.cluster.Cluster;"
+                    + " add the module cluster-typed, with its dependencies");
         }
         orchestrator = new Orchestrator(world, hosts);
         NodeAddresses addresses = new NodeAddresses(world.nodes());
