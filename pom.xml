@@ -44,6 +44,7 @@
     <module>examples/typed-bank</module>
     <module>examples/orders</module>
     <module>examples/shopping-cart</module>
+    <module>examples/libraries</module>
     <module>examples/cluster</module>
     <module>examples/known-bugs</module>
     <module>examples/opendaylight</module>

@@ -1,0 +1,89 @@
+package dev.heddle.examples.libraries;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/** An actor that tells customers its prices. In its first seconds, it also looks up some prices by itself. */
+public final class Shop extends AbstractBehavior<Shop.Command> {
+    private static final int ROUNDS = 12;
+
+    sealed interface Command {}
+
+    record Ask(int product, ActorRef<Price> replyTo) implements Command {}
+
+    record Price(int product, int cents) {}
+
+    private record Round(int number) implements Command {}
+
+    private record Found(Ask ask, Integer cents, Throwable failure) implements Command {}
+
+    /** The kinds of work that the library has done, on whichever thread. */
+    final Set<String> done;
+    int wrongPrices;
+    private final Prices prices;
+
+    private Shop(ActorContext<Command> context, Prices prices, Set<String> done) {
+        super(context);
+        this.prices = prices;
+        this.done = done;
+        context.getSelf().tell(new Round(1));
+    }
+
+    /** Starts the library on the main thread, and then the actor. */
+    public static void main(String... arguments) {
+        Set<String> done = new ConcurrentSkipListSet<>();
+        Prices prices = Library.valueOf(arguments[0].toUpperCase(Locale.ROOT)).prices.apply(done::add);
+        ActorSystem.create(Behaviors.<Command>setup(context -> new Shop(context, prices, done)), "shop");
+    }
+
+    /** Returns an actor that starts the library itself. */
+    static Behavior<Command> create(Library library) {
+        return Behaviors.setup(context -> {
+            Set<String> done = new ConcurrentSkipListSet<>();
+            return new Shop(context, library.prices.apply(done::add), done);
+        });
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Ask.class, this::lookUp)
+                .onMessage(Round.class, this::lookAround)
+                .onMessage(Found.class, this::answer)
+                .build();
+    }
+
+    private Behavior<Command> lookUp(Ask ask) {
+        getContext().pipeToSelf(prices.of(ask.product()), (cents, failure) -> new Found(ask, cents, failure));
+        return this;
+    }
+
+    /** Asks for two products that are always in demand, and for one that is new. */
+    private Behavior<Command> lookAround(Round round) {
+        for (int product : new int[] {1, 2, round.number() + 2}) {
+            lookUp(new Ask(product, getContext().getSystem().ignoreRef()));
+        }
+        if (round.number() < ROUNDS) {
+            getContext().scheduleOnce(Duration.ofSeconds(1), getContext().getSelf(), new Round(round.number() + 1));
+        }
+        return this;
+    }
+
+    private Behavior<Command> answer(Found found) {
+        if (found.failure() != null) {
+            throw new IllegalStateException("no price", found.failure());
+        }
+        wrongPrices += found.cents() == Prices.listed(found.ask().product()) ? 0 : 1;
+        found.ask().replyTo().tell(new Price(found.ask().product(), found.cents()));
+        return this;
+    }
+}
