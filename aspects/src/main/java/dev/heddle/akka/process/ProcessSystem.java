@@ -2,6 +2,7 @@ package dev.heddle.akka.process;
 
 import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
+import akka.actor.Nobody$;
 import akka.remote.RemoteActorRefProvider;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.runtime.StaticCounters;
