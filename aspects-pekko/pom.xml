@@ -55,7 +55,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence_${scala.binary.version}</artifactId>
+      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
       <version>${pekko.version}</version>
       <scope>provided</scope>
     </dependency>
@@ -94,6 +94,28 @@
               <outputDirectory>${project.build.directory}/newest</outputDirectory>
               <includeScope>provided</includeScope>
               <includeGroupIds>org.apache.pekko,com.typesafe,org.scala-lang</includeGroupIds>
+            </configuration>
+          </execution>
+          <!-- For HookedModulesTest: the other modules that aspects advise. -->
+          <execution>
+            <id>oldest-modules</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <outputDirectory>${project.build.directory}/oldest-modules</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-protobuf-v3_3</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_3</artifactId><version>1.0.1</version></artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
           <execution>

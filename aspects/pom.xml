@@ -111,6 +111,42 @@
               </artifactItems>
             </configuration>
           </execution>
+          <!-- For HookedModulesTest: the other modules that aspects advise. -->
+          <execution>
+            <id>oldest-modules</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <outputDirectory>${project.build.directory}/oldest-modules</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-remote_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-coordination_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-typed_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-protobuf-v3_2.12</artifactId><version>2.6.0</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-http-core_2.12</artifactId><version>10.1.11</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- For HookedModulesTest: all modules of the newest. -->
+          <execution>
+            <id>newest-modules</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <outputDirectory>${project.build.directory}/newest-modules</outputDirectory>
+              <includeGroupIds>com.typesafe,org.scala-lang,org.reactivestreams</includeGroupIds>
+            </configuration>
+          </execution>
           <!-- The newest, with typed actors, for tests that run in a process of their own. -->
           <execution>
             <id>newest-akka</id>

@@ -46,11 +46,11 @@ class ClassPathTest {
     }
 
     @Test
-    void refusesAPekkoItDoesNotKnow() throws IOException {
+    void refusesAPekkoThatIsTooOld() throws IOException {
         writeClass(Library.PEKKO.mainClass(), new byte[0]);
-        Files.writeString(folder.resolve("version.conf"), "pekko.version = \"2.0.0\"\n");
+        Files.writeString(folder.resolve("version.conf"), "pekko.version = \"0.9.0\"\n");
 
-        assertRefused("is not supported: use Pekko 1.0.3 or a later 1.x", () -> open(List.of(folder)));
+        assertRefused("is not supported: use Pekko 1.0.3 to 1.7.1", () -> open(List.of(folder)));
     }
 
     @Test

@@ -39,6 +39,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
 
     /** Runs the search to its end. */
     public FuzzResult run() {
+        target.source().remark().ifPresent(context.listener()::note);
         CampaignOptions options = plan.campaign();
         Campaign campaign = new Campaign(target::another, options, plan.distribution().queue(options));
         if (plan.coverage()) {

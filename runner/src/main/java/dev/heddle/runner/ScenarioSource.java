@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -48,6 +49,11 @@ public final class ScenarioSource implements TargetSource {
     @Override
     public TargetFactory another() {
         return firstTaken.getAndSet(true) ? load() : first;
+    }
+
+    @Override
+    public Optional<String> remark() {
+        return targetPaths.stream().findFirst().flatMap(TargetClassPath::remark);
     }
 
     /**

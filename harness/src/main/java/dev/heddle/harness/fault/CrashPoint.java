@@ -24,7 +24,7 @@ public record CrashPoint(Handover during, DiskPoint point) implements HandoverFa
     static final Move MOVE = new Move("crash-point", 0.0005, 0.025) {
         @Override
         public int count(World world) {
-            return FaultDuringDelivery.count(world);
+            return world.model().choices();
         }
 
         @Override
@@ -34,7 +34,7 @@ public record CrashPoint(Handover during, DiskPoint point) implements HandoverFa
             while (count < MAX_COUNT && rng.chance(0.5)) {
                 count++;
             }
-            Pending pending = FaultDuringDelivery.at(world, i);
+            Pending pending = world.model().choice(i);
             return pending == null ? null : attempt(pending, new DiskPoint(operation, count));
         }
     };

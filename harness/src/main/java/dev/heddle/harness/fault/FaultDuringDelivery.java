@@ -57,27 +57,6 @@ final class FaultDuringDelivery implements Action {
         return handover;
     }
 
-    /** Returns the number of deliveries that are possible now; at most 1 in simulated time. */
-    static int count(World world) {
-        if (world.simulated()) {
-            return world.time().next() instanceof Pending ? 1 : 0;
-        }
-        return world.network().messageCount() + world.timerCount() + world.ready().size();
-    }
-
-    /** Returns the i-th delivery. */
-    static Pending at(World world, int i) {
-        if (world.simulated()) {
-            return (Pending) world.time().next();
-        }
-        int timer = i - world.network().messageCount();
-        int task = timer - world.timerCount();
-        if (timer < 0) {
-            return world.network().message(i);
-        }
-        return task < 0 ? world.timer(timer) : world.ready().get(task);
-    }
-
     @Override
     public void applyTo(World world) {
         fault.accept(world, happened -> {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.fault;
 
+import akka.dispatch.Envelope;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Handover;
@@ -20,7 +21,7 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
     /** Returns the message, timer or task of the delivery, or null if it cannot be delivered next. */
     default Pending pending(World world, Match match) {
         Pending pending = during().find(world, match);
-        return world.simulated() && pending != world.time().next() ? null : pending;
+        return world.model().allows(pending) ? pending : null;
     }
 
     @Override
@@ -30,7 +31,8 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
 
     @Override
     default String hindrance(World world) {
-        return world.simulated() && during().find(world, Match.EXACT) != null
+        Pending pending = during().find(world, Match.EXACT);
+        return pending != null && !world.model().allows(pending)
                 ? "something else happens first"
                 : during().hindrance(world);
     }

@@ -31,7 +31,7 @@ public final class ServiceFault {
     private static List<Pending> calls(World world) {
         return world.ready().stream()
                 .filter(ready -> ready instanceof Task task && task.isServiceExchange())
-                .filter(task -> !world.simulated() || task == world.time().next())
+                .filter(world.model()::allows)
                 .toList();
     }
 }

@@ -17,12 +17,12 @@ public record ThrowFault(Handover during) implements HandoverFault {
     private static final Move MOVE = new Move("exception", 0.001, 0.1) {
         @Override
         public int count(World world) {
-            return FaultDuringDelivery.count(world);
+            return world.model().choices();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            Pending pending = FaultDuringDelivery.at(world, i);
+            Pending pending = world.model().choice(i);
             return pending == null ? null : attempt(pending);
         }
     };

@@ -53,8 +53,9 @@ public final class ScheduleReplay implements Strategy {
         Action action = world.simulated() ? boot(world) : null;
         while (action == null && next < events.size() && divergence == null) {
             Event event = events.get(next);
-            if (world.simulated() && world.time().nextNanos() <= World.EPOCH_NANOS + event.atNanos()) {
-                return world.time().next();
+            Action due = world.model().dueBefore(event);
+            if (due != null) {
+                return due;
             }
             next++;
             if (event instanceof At at && at.event() instanceof End) {
@@ -84,7 +85,7 @@ public final class ScheduleReplay implements Strategy {
     /** Returns the action for an event. If there is none, records the skip or the divergence and returns null. */
     private Action find(ReplayableEvent event, World world) {
         boolean strict = next <= exact;
-        boolean late = world.simulated() && World.EPOCH_NANOS + event.atNanos() < world.nowNanos();
+        boolean late = world.model().isLate(event);
         boolean early = !world.readiness().reached() && needsReadiness(At.plain(event));
         Action action = late || early ? null : event.find(world, strict ? Match.EXACT : Match.EARLIEST);
         if (action == null && strict) {

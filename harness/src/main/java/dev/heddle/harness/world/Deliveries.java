@@ -35,7 +35,7 @@ final class Deliveries {
         if (step != history.steps() || !pending.isQueued()) {
             return;
         }
-        if (pending.turn != null && pendingEvents.runsOnArrival(pending)) {
+        if (pending.turn != null && pendingEvents.time().runsOnArrival(pending)) {
             takeTurn(pending);
         } else {
             history.onlyArrived(pending);

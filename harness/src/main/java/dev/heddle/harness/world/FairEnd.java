@@ -25,9 +25,7 @@ public final class FairEnd {
             node.skewNanos(0);
             node.disk().mend();
         }
-        if (pendingEvents.time() != null) {
-            pendingEvents.time().stopFaults(nodes);
-        }
+        pendingEvents.time().stopFaults(nodes);
         overNanos = untilNanos;
     }
 
@@ -46,20 +44,11 @@ public final class FairEnd {
      * can be delivered. In simulated time, it is the next due event. Never returns an armed timer.
      */
     public Action oldest() {
-        if (pendingEvents.time() != null) {
-            Action next = pendingEvents.time().next();
-            return next instanceof Timer timer && timer.armed() ? null : next;
-        }
-        Message message = pendingEvents.network().oldest();
-        Pending ready = pendingEvents.ready().isEmpty() ? null : pendingEvents.ready().get(0);
-        return ready == null || message != null && message.serial < ready.serial ? message : ready;
+        return pendingEvents.time().oldest();
     }
 
     /** Returns the timer that is due first, or null. Other timers may be allowed to fire before it. */
     public Timer dueFirst() {
-        if (pendingEvents.time() != null) {
-            return (Timer) pendingEvents.time().next();
-        }
-        return pendingEvents.timers().earliest();
+        return pendingEvents.time().dueFirst();
     }
 }

@@ -21,8 +21,7 @@ final class PendingEvents {
     private final StepContext context;
     private final History history;
     private final FailureTracker failures;
-    /** Null if time is not simulated. */
-    private final SimulatedTime time;
+    private final TimeModel time;
 
     PendingEvents(
             WorldOptions options, Network network, Timers timers, History history, FailureTracker failures,
@@ -35,11 +34,10 @@ final class PendingEvents {
         time = options.timing().simulated()
                 ? new SimulatedTime(
                         options.timing().latency(), options.nodes().size(), context, network, ready, timers)
-                : null;
+                : new AsynchronousTime(network, ready, timers);
     }
 
-    /** Returns the simulated time, or null in other models. */
-    SimulatedTime time() {
+    TimeModel time() {
         return time;
     }
 
@@ -48,9 +46,7 @@ final class PendingEvents {
         timers.clear();
         ready.clear();
         atOnce.clear();
-        if (time != null) {
-            time.reset(seed);
-        }
+        time.reset(seed);
     }
 
     Network network() {
@@ -66,9 +62,7 @@ final class PendingEvents {
         while (!atOnce.isEmpty()) {
             addReady(atOnce.remove());
         }
-        if (time != null) {
-            time.stepped();
-        }
+        time.stepped();
     }
 
     long nextSerial() {
@@ -84,20 +78,10 @@ final class PendingEvents {
         return atOnce.peek();
     }
 
-    /** Returns true if a message or timer that is ready on its arrival is handled in the same step. */
-    boolean runsOnArrival(Pending pending) {
-        return time == null || time.isNextOnItsNode(pending);
-    }
-
-    /** Returns true if something else could run while the running code is preempted. */
-    boolean hasWorkSoon() {
-        return time == null ? !ready.isEmpty() || network.activeCount() + timers.size() > 0 : time.hasWorkSoon();
-    }
-
     void add(Message message) {
         created(message);
         network.add(message);
-        if (time != null && message.channel() != null && !time.send(message)) {
+        if (message.channel() != null && !time.send(message)) {
             network.remove(message);
         }
     }
@@ -106,9 +90,7 @@ final class PendingEvents {
         timer.join(timer.owner().timers);
         created(timer);
         timers.add(timer);
-        if (time != null) {
-            time.arm(timer);
-        }
+        time.arm(timer);
     }
 
     /** Records that a new or arriving message, a timer or a task waits inside its node. */
@@ -134,9 +116,7 @@ final class PendingEvents {
     private void addReady(Pending pending) {
         queue(pending);
         ready.add(pending);
-        if (time != null) {
-            time.ready(pending);
-        }
+        time.ready(pending);
     }
 
     /** Takes the turn away from a ready message, timer or task. It stays queued. */

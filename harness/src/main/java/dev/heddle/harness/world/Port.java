@@ -119,7 +119,7 @@ public final class Port {
 
     /** Returns true if messages take their latency, and timers fire when they are due. */
     public boolean isTimeSimulated() {
-        return pendingEvents.time() != null;
+        return pendingEvents.time() instanceof SimulatedTime;
     }
 
     /** Reports threads that will wait forever. */

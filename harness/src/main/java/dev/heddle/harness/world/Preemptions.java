@@ -91,10 +91,11 @@ public final class Preemptions {
             return false;
         }
         int occurrence = reached.merge(new Place(owner, place), 1, Integer::sum);
-        if (!rng.chance(shared ? chance : chance * UNSHARED) || !world.pendingEvents.hasWorkSoon()) {
+        if (!rng.chance(shared ? chance : chance * UNSHARED) || !world.model().hasWorkSoon()) {
             return false;
         }
-        Action event = timed(new Preempt(owner.name(), place, occurrence));
+        Preempt preempt = new Preempt(owner.name(), place, occurrence);
+        Action event = world.model().between(beforeNanos, world.nowNanos(), preempt);
         if (event == null || !canStop.getAsBoolean()) {
             return false;
         }
@@ -113,15 +114,5 @@ public final class Preemptions {
             }
         }
         return due;
-    }
-
-    /** In simulated time, adds a time between the last step and this step. Returns null if there is no such time. */
-    private Action timed(Preempt event) {
-        if (!world.simulated()) {
-            return event;
-        }
-        long from = beforeNanos - World.EPOCH_NANOS;
-        long end = world.nowNanos() - World.EPOCH_NANOS;
-        return from < end ? new At.Intervention(SimulatedTime.roundest(from, end), event) : null;
     }
 }

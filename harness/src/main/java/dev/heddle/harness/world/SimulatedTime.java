@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Latency;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
  * <p>Within a node, the latency is the wait for a thread. Each actor has its own order of magnitude in each execution,
  * so that one actor can fall far behind another, like a thread of low priority in PCT (Burckhardt et al., ASPLOS 2010).
  */
-public final class SimulatedTime {
+public final class SimulatedTime extends TimeModel {
     private static final int NANOS = 1000;
     private static final long LARGEST_UNIT = 10_000_000_000L;
     /** The latencies of a database or service, in microseconds; each execution draws a narrower range. */
@@ -44,7 +45,7 @@ public final class SimulatedTime {
     private boolean lossless;
     private boolean usesServices;
     private boolean known;
-    private Action next;
+    private Pending next;
     private long nextNanos;
 
     /** The latencies from one node, or from all clients, to another node in one execution. */
@@ -70,6 +71,7 @@ public final class SimulatedTime {
         links = new Link[ends * ends];
     }
 
+    @Override
     void reset(long newSeed) {
         seed = newSeed;
         Arrays.fill(links, null);
@@ -81,7 +83,7 @@ public final class SimulatedTime {
     }
 
     /** Returns the message, timer or task that happens next, or null if nothing is pending. */
-    public Action next() {
+    public Pending next() {
         findNext();
         return next;
     }
@@ -90,6 +92,48 @@ public final class SimulatedTime {
     public long nextNanos() {
         findNext();
         return nextNanos;
+    }
+
+    @Override
+    public int choices() {
+        return next() == null ? 0 : 1;
+    }
+
+    @Override
+    public Pending choice(int i) {
+        return next();
+    }
+
+    @Override
+    public boolean allows(Pending pending) {
+        return pending == next();
+    }
+
+    @Override
+    public Action dueBefore(Event event) {
+        return nextNanos() <= World.EPOCH_NANOS + event.atNanos() ? next() : null;
+    }
+
+    @Override
+    public boolean isLate(Event event) {
+        return World.EPOCH_NANOS + event.atNanos() < context.nowNanos();
+    }
+
+    @Override
+    Action oldest() {
+        return next() instanceof Timer timer && timer.armed() ? null : next();
+    }
+
+    @Override
+    Timer dueFirst() {
+        return (Timer) next();
+    }
+
+    @Override
+    Action between(long from, long end, Action action) {
+        return from < end
+                ? new At.Intervention(roundest(from - World.EPOCH_NANOS, end - World.EPOCH_NANOS), action)
+                : null;
     }
 
     /** Returns the roundest time in {@code [from, end)}, or {@code from} if the range is empty. */
@@ -138,7 +182,7 @@ public final class SimulatedTime {
         node.slowCallNanos = nanos;
     }
 
-    /** Ends all pauses, losses and unusual latencies. */
+    @Override
     void stopFaults(List<Node> nodes) {
         for (Node node : nodes) {
             node.pausedUntilNanos = 0;
@@ -153,13 +197,12 @@ public final class SimulatedTime {
         lossless = true;
     }
 
+    @Override
     void stepped() {
         known = false;
     }
 
-    /**
-     * Sets the time at which a message arrives. Returns false if the network loses it.
-     */
+    @Override
     boolean send(Message message) {
         Link link = link(message.from().node(), message.to().node());
         long bits = draw(link);
@@ -170,7 +213,7 @@ public final class SimulatedTime {
         return !lost || network.keepsOrder();
     }
 
-    /** Sets the time at which a ready message, timer or task has its turn. */
+    @Override
     void ready(Pending pending) {
         Node node = pending.receiver().node();
         Link link = link(node, node);
@@ -202,7 +245,8 @@ public final class SimulatedTime {
     }
 
     /** Returns true if nothing else is due on the node of a ready message or timer before its turn. */
-    boolean isNextOnItsNode(Pending pending) {
+    @Override
+    boolean runsOnArrival(Pending pending) {
         if (pending.receiver().heldUntilNanos > context.nowNanos()) {
             return false;
         }
@@ -211,6 +255,7 @@ public final class SimulatedTime {
     }
 
     /** Returns true if something is due within the longest ordinary stall. */
+    @Override
     boolean hasWorkSoon() {
         return isAnyDue(context.nowNanos() + STALL_NANOS, other -> true);
     }
@@ -230,6 +275,7 @@ public final class SimulatedTime {
     }
 
     /** Sets the time at which a timer fires: at least a microsecond from now, so that time goes on. */
+    @Override
     void arm(Timer timer) {
         timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS);
         if (!timer.isExact()) {

@@ -185,12 +185,16 @@ public final class World implements Cluster {
 
     /** Returns true if messages and timers follow simulated time. */
     public boolean simulated() {
-        return time() != null;
+        return model() instanceof SimulatedTime;
     }
 
-    /** Returns the simulated time, or null in other models. */
-    public SimulatedTime time() {
+    public TimeModel model() {
         return pendingEvents.time();
+    }
+
+    /** Returns the model of a world whose time is {@linkplain #simulated simulated}. */
+    public SimulatedTime time() {
+        return (SimulatedTime) model();
     }
 
     public Readiness readiness() {
