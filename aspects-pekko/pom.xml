@@ -55,7 +55,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
+      <artifactId>pekko-persistence_${scala.binary.version}</artifactId>
       <version>${pekko.version}</version>
       <scope>provided</scope>
     </dependency>
@@ -96,7 +96,7 @@
               <includeGroupIds>org.apache.pekko,com.typesafe,org.scala-lang</includeGroupIds>
             </configuration>
           </execution>
-          <!-- For HookedModulesTest: the other modules that aspects advise. -->
+          <!-- For HookedModulesTest: the oldest version of each module that aspects advise. -->
           <execution>
             <id>oldest-modules</id>
             <phase>generate-test-resources</phase>
@@ -107,14 +107,16 @@
               <skip>${maven.test.skip}</skip>
               <outputDirectory>${project.build.directory}/oldest-modules</outputDirectory>
               <artifactItems>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-protobuf-v3_3</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_3</artifactId><version>1.0.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-protobuf-v3_2.13</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_2.13</artifactId><version>1.0.1</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -41,7 +41,7 @@ class BannedCallsTest {
 
     @Test
     void noSleeping() {
-        noClasses().that().resideOutsideOfPackage("dev.heddle.jvm")
+        noClasses().that().resideOutsideOfPackages("dev.heddle.jvm", "dev.heddle.examples.libraries")
                 .should().callMethod(Thread.class, "sleep", long.class)
                 .because("virtual time passes by timers, and the campaign waits for its workers")
                 .check(CLASSES);

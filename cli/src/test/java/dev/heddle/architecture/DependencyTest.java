@@ -92,7 +92,7 @@ class DependencyTest {
     void theSimulatedJvmKnowsNoActorLibrary() {
         classes().that().resideInAPackage("dev.heddle.jvm..")
                 .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.jvm..", "dev.heddle.harness..",
-                        "org.objectweb.asm..", "net.bytebuddy.agent..", "java.."))
+                        "org.objectweb.asm..", "net.bytebuddy.agent..", "java..", "javax.management.."))
                 .check(CLASSES);
     }
 

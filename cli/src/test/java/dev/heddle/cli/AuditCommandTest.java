@@ -54,19 +54,10 @@ class AuditCommandTest {
     }
 
     @Test
-    void theOrderOfAnImmutableSetIsNoticedAndSuspected() {
-        Map<?, ?> json = audit("toy", "--bug", ToyTargets.IMMUTABLE_SET, "--executions", "2", "--json").json();
-        Map<?, ?> difference = (Map<?, ?>) json.get("difference");
-        assertEquals("diverged", json.get("outcome"));
-        assertTrue(((String) difference.get("first")).contains("hello"));
-        assertTrue(((List<?>) difference.get("suspects")).get(0).toString().contains("Set.of"));
-    }
-
-    @Test
     void theOrderOfAHashSetOfEnumsIsNoticed() {
         CliRun run = audit("toy", "--bug", ToyTargets.ENUM_SET, "--executions", "2", "--quiet");
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
-        assertTrue(run.out().contains("HashSet of enums"), run.out());
+        assertTrue(run.out().contains("HashSet whose keys outlive an execution"), run.out());
         assertTrue(run.out().lines().reduce((a, b) -> b).orElseThrow().contains("--seed="), run.out());
     }
 

@@ -93,7 +93,7 @@ class DebugCommandTest {
 
     @Test
     void nondeterministicTargetDiverges() {
-        CliRun run = heddle("boot\ncommand a go\ndeliver c1\ndeliver a\n", "debug", "dev.heddle.canary.ReflectiveClock",
+        CliRun run = heddle("boot\ncommand a go\ndeliver c1\ndeliver a\n", "debug", "dev.heddle.canary.CapturedCounter",
                 "--timing", "asynchronous",
                 "--classpath", "target/test-classes");
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());

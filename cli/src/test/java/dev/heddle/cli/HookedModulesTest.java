@@ -32,7 +32,7 @@ class HookedModulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {AKKA, "../aspects/target/oldest-akka/*:../aspects/target/oldest-modules/*",
-        PEKKO, "../aspects-pekko/target/oldest/*:../aspects-pekko/target/oldest-modules/*"})
+        PEKKO, "../aspects-pekko/target/oldest-modules/*:../aspects-pekko/target/oldest/*"})
     void allAdviceFitsTheOldestAndNewestVersions(String classPath) {
         try (TargetClassPath opened =
                 TargetClassPath.open(TargetClassPath.parseClassPath(classPath), getClass().getClassLoader())) {

@@ -40,7 +40,6 @@ final class ToyTargets implements TargetFactory {
     static final String BROKEN = "broken";
     static final String EXHAUSTING = "exhausting";
     static final String SLOW = "slow";
-    static final String IMMUTABLE_SET = "immutable-set";
     static final String ENUM_SET = "enum-set";
     static final String SENSELESS = "senseless";
     static final String TIRED = "tired-47";
@@ -68,7 +67,6 @@ final class ToyTargets implements TargetFactory {
                 new Bug(BROKEN, "the system cannot be opened"),
                 new Bug(EXHAUSTING, "memory runs out after a hundred executions"),
                 new Bug(SLOW, "a handler takes its time, and says so once"),
-                new Bug(IMMUTABLE_SET, "the order of Set.of gets into a message"),
                 new Bug(ENUM_SET, "the order of a hash set of enums gets into a message"),
                 new Bug(SENSELESS, "an invariant throws"),
                 new Bug(TIRED, "four greetings are too many for a node"),
@@ -222,9 +220,7 @@ final class ToyTargets implements TargetFactory {
         }
 
         private void greet(Endpoint from, Endpoint to) {
-            if (bugs.contains(IMMUTABLE_SET)) {
-                say(from, to, "hello " + String.join(" and ", Set.of("a", "b")));
-            } else if (bugs.contains(ENUM_SET)) {
+            if (bugs.contains(ENUM_SET)) {
                 say(from, to, "hello " + new java.util.HashSet<>(List.of(Colour.values())));
             } else {
                 say(from, to, bugs.contains(FLAKY) ? "hello " + ProcessHandle.current().pid() + " " + number : "hello");

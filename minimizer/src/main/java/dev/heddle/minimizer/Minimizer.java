@@ -183,7 +183,7 @@ public final class Minimizer {
 
     private Execution explore(
             WorkerPool workers, Plan plan, List<SearchResult> shrunk, List<Stage> stages, long startNanos) {
-        if (plan.mutation() == null) {
+        if (plan.mutation() == null || options.brief()) {
             return shrunk.get(0).execution();
         }
         activity = Stage.EXPLORATION;

@@ -6,7 +6,7 @@ package dev.heddle.minimizer;
  * @param jobs the number of workers; it does not change the result
  * @param replays exploration ends after about this many replays without a shorter execution
  * @param afresh true if the result may come from another execution with the same violation
- * @param brief true to run fewer descents, for targets with long executions
+ * @param brief true to run fewer descents and no exploration, for targets with long executions
  * @param timeNanos minimizing ends after this time, with the smallest execution so far
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
@@ -30,8 +30,8 @@ public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean b
     }
 
     /**
-     * Returns options for a target with long executions: fewer descents, and no search for other executions with the
-     * same violation.
+     * Returns options for a target with long executions: fewer descents, no exploration, and no search for other
+     * executions with the same violation.
      */
     public MinimizerOptions briefly() {
         return new MinimizerOptions(jobs, replays, false, true, timeNanos);

@@ -1,6 +1,5 @@
 package dev.heddle.harness.fault;
 
-import akka.dispatch.Envelope;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Handover;

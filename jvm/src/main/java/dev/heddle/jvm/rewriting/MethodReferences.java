@@ -29,22 +29,24 @@ final class MethodReferences implements Opcodes {
                         && site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
                         && site.bsmArgs[IMPLEMENTATION] instanceof Handle target
                         && OPCODE_BY_TAG.containsKey(target.getTag()) && isIntercepted.test(target)) {
-                    site.bsmArgs[IMPLEMENTATION] = addLambda(type, target, Type.getArgumentTypes(site.desc));
+                    site.bsmArgs[IMPLEMENTATION] =
+                            addLambda(type, method, target, Type.getArgumentTypes(site.desc));
                 }
             }
         }
     }
 
     /** @param captured the types of the values that the reference is bound to, which the lambda must declare exactly */
-    private static Handle addLambda(ClassNode type, Handle target, Type[] captured) {
+    private static Handle addLambda(ClassNode type, MethodNode caller, Handle target, Type[] captured) {
         List<Type> values = Code.values(target.getOwner(), target.getDesc(), target.getTag() == H_INVOKESTATIC);
         for (int i = 0; i < captured.length; i++) {
             values.set(i, captured[i]);
         }
         Type result = Type.getReturnType(target.getDesc());
-        MethodNode lambda = new MethodNode(ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
-                "heddle$lambda$" + type.methods.size(), Type.getMethodDescriptor(result, values.toArray(Type[]::new)),
-                null, null);
+        // Named like a compiler's lambda, because messages show it.
+        String name = "lambda$" + caller.name.replaceAll("[<>]", "") + "$ref" + type.methods.size();
+        MethodNode lambda = new MethodNode(ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, name,
+                Type.getMethodDescriptor(result, values.toArray(Type[]::new)), null, null);
         lambda.maxLocals = values.stream().mapToInt(Type::getSize).sum();
         lambda.instructions.add(Code.load(values, 0));
         lambda.instructions.add(new MethodInsnNode(OPCODE_BY_TAG.get(target.getTag()), target.getOwner(),

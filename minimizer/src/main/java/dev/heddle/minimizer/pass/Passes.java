@@ -33,7 +33,7 @@ public final class Passes {
                 List.of(new FewerNodes(), new Externals(), Chunks.removed(), new MilderFaults(), singles),
                 List.of(singles, new CommandTexts(), new NodeNames(), new RoundTimes()),
                 singles,
-                null);
+                new Retime());
     }
 
     private static Plan untimed(Set<FaultKind> faults, List<String> nodes) {

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The libraries that a shop can use. */
-enum Library {
+enum PriceSource {
     CAFFEINE(CaffeinePrices::new, "load", "async load", "refresh", "SIZE", "EXPIRED"),
     GUAVA(GuavaPrices::new, "load", "refresh", "SIZE", "EXPIRED"),
     HIKARI(HikariPrices::new, "query", "wait for a connection", "renewed connection"),
@@ -16,7 +16,7 @@ enum Library {
     /** The kinds of work that the library must have done after a minute. */
     final List<String> work;
 
-    Library(Function<Consumer<String>, Prices> prices, String... work) {
+    PriceSource(Function<Consumer<String>, Prices> prices, String... work) {
         this.prices = prices;
         this.work = List.of(work);
     }

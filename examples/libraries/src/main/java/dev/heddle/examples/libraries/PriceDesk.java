@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** An actor that tells customers its prices. In its first seconds, it also looks up some prices by itself. */
-public final class Shop extends AbstractBehavior<Shop.Command> {
+public final class PriceDesk extends AbstractBehavior<PriceDesk.Command> {
     private static final int ROUNDS = 12;
 
     sealed interface Command {}
@@ -31,7 +31,7 @@ public final class Shop extends AbstractBehavior<Shop.Command> {
     int wrongPrices;
     private final Prices prices;
 
-    private Shop(ActorContext<Command> context, Prices prices, Set<String> done) {
+    private PriceDesk(ActorContext<Command> context, Prices prices, Set<String> done) {
         super(context);
         this.prices = prices;
         this.done = done;
@@ -41,15 +41,15 @@ public final class Shop extends AbstractBehavior<Shop.Command> {
     /** Starts the library on the main thread, and then the actor. */
     public static void main(String... arguments) {
         Set<String> done = new ConcurrentSkipListSet<>();
-        Prices prices = Library.valueOf(arguments[0].toUpperCase(Locale.ROOT)).prices.apply(done::add);
-        ActorSystem.create(Behaviors.<Command>setup(context -> new Shop(context, prices, done)), "shop");
+        Prices prices = PriceSource.valueOf(arguments[0].toUpperCase(Locale.ROOT)).prices.apply(done::add);
+        ActorSystem.create(Behaviors.<Command>setup(context -> new PriceDesk(context, prices, done)), "shop");
     }
 
     /** Returns an actor that starts the library itself. */
-    static Behavior<Command> create(Library library) {
+    static Behavior<Command> create(PriceSource library) {
         return Behaviors.setup(context -> {
             Set<String> done = new ConcurrentSkipListSet<>();
-            return new Shop(context, library.prices.apply(done::add), done);
+            return new PriceDesk(context, library.prices.apply(done::add), done);
         });
     }
 
