@@ -86,7 +86,7 @@ class HookedModulesTest {
         return copy;
     }
 
-    private FreshJvm.Result fuzz(String scenario, String... classPath) {
+    private FreshJvm.Result fuzz(String scenario, String... classPath) throws IOException {
         return new FreshJvm(Main.class.getName()).run(List.of(), List.of("fuzz", scenario, "--seed", "1",
                 "--executions", "1", "--jobs", "1", "--no-minimize", "--out", folder.toString(),
                 "--classpath", String.join(File.pathSeparator, classPath)));

@@ -11,12 +11,18 @@ public final class PriceScenarios {
     private PriceScenarios() {}
 
     static Scenario actor(Setup setup) {
-        PriceSource library = library(setup);
+        return inActor(library(setup));
+    }
+
+    static Scenario inActor(PriceSource library) {
         return checked(Scenario.of(node("shop", n -> PriceDesk.create(library))), library, 1);
     }
 
     static Scenario processes(Setup setup) {
-        PriceSource library = library(setup);
+        return inProcesses(library(setup));
+    }
+
+    static Scenario inProcesses(PriceSource library) {
         return checked(Scenario.processes(2, () -> PriceDesk.main(library.name())), library, 2).tolerates("crash");
     }
 
@@ -30,7 +36,8 @@ public final class PriceScenarios {
                 .maxCommands(10)
                 .runsFor(Duration.ofSeconds(20))
                 .answersEachCommand(Duration.ofSeconds(10))
-                .always("prices-are-right", s -> s.all(PriceDesk.class).stream().allMatch(shop -> shop.wrongPrices == 0))
+                .always("prices-are-right", s ->
+                        s.all(PriceDesk.class).stream().allMatch(shop -> shop.wrongPrices == 0))
                 .eventually("library-did-its-work", Duration.ofMinutes(1), s -> s.all(PriceDesk.class).stream()
                         .filter(shop -> shop.done.containsAll(library.work)).count() == shops);
     }
