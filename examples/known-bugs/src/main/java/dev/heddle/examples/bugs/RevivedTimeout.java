@@ -10,8 +10,8 @@ import java.time.Duration;
 /**
  * A cancelled receive timeout starts again after the current message has been handled.
  *
- * <p>In this scenario, a fridge uses a receive timeout to warn that its door is open. One warning may already be in
- * transit when the door closes, but a second warning indicates the bug.
+ * <p>In this scenario, a fridge uses a receive timeout to warn that its door is open. When the door closes, the
+ * mailbox may already hold one warning for each time that it was opened. More warnings indicate the bug.
  */
 public final class RevivedTimeout extends OneActor {
     public RevivedTimeout() {
@@ -30,6 +30,7 @@ public final class RevivedTimeout extends OneActor {
 
     private static final class Fridge extends AbstractActor {
         private boolean open;
+        private int openings;
         private int warningsSinceClosed;
 
         @Override
@@ -44,6 +45,7 @@ public final class RevivedTimeout extends OneActor {
             open = text.startsWith("open");
             warningsSinceClosed = 0;
             if (open) {
+                openings++;
                 getContext().setReceiveTimeout(Duration.ofMinutes(1));
             } else {
                 getContext().cancelReceiveTimeout();
@@ -52,8 +54,8 @@ public final class RevivedTimeout extends OneActor {
         }
 
         private void warn() {
-            if (!open && ++warningsSinceClosed > 1) {
-                throw new IllegalStateException("warned twice although the door is closed");
+            if (!open && ++warningsSinceClosed > openings) {
+                throw new IllegalStateException("keeps warning although the door is closed");
             }
         }
     }

@@ -96,7 +96,8 @@ class BankTest {
         for (int seed = 1; seed <= SEEDS; seed++) {
             CampaignResult result = fuzz(LOST_UPDATE, seed, 100);
             assertFalse(result.finds().isEmpty(), "not found with seed " + seed);
-            assertInstanceOf(Outcome.Violated.class, result.finds().get(0).outcome());
+            Outcome outcome = result.finds().get(0).outcome();
+            assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString());
             finds.add(result.finds().get(0).schedule());
         }
         Schedule small = minimized(finds.get(0));
