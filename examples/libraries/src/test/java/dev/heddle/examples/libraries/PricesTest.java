@@ -2,19 +2,19 @@ package dev.heddle.examples.libraries;
 
 import dev.heddle.Heddle;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each library starts anew in every execution, and does its work. */
 class PricesTest {
     @ParameterizedTest
-    @EnumSource
-    void inAnActor(PriceSource library) {
-        Heddle.settings().executions(5).check(() -> PriceScenarios.inActor(library));
+    @ValueSource(strings = {"CAFFEINE", "GUAVA", "HIKARI", "GUICE"})
+    void inAnActor(String library) {
+        Heddle.settings().executions(5).check(() -> PriceScenarios.inActor(PriceSource.valueOf(library)));
     }
 
     @ParameterizedTest
-    @EnumSource
-    void inProcessesThatCrash(PriceSource library) {
-        Heddle.settings().executions(3).check(() -> PriceScenarios.inProcesses(library));
+    @ValueSource(strings = {"CAFFEINE", "GUAVA", "HIKARI", "GUICE"})
+    void inProcessesThatCrash(String library) {
+        Heddle.settings().executions(3).check(() -> PriceScenarios.inProcesses(PriceSource.valueOf(library)));
     }
 }
