@@ -12,7 +12,9 @@ import java.util.Set;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.agent.Installer;
 
-/** Takes control of the running JVM, once. The JVM calls this class if Heddle's jar is its agent. */
+/**
+ * The agent that rewrites the JDK's classes, once for each JVM. The JVM calls this class if Heddle's jar is its agent.
+ */
 public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
@@ -35,14 +37,14 @@ public final class Agent {
     /** Called by the JVM for {@code java -jar heddle.jar}. */
     public static synchronized void agentmain(String options, Instrumentation instrumentation) {
         jvm = instrumentation;
-        // Mockito looks there before it attaches an agent of its own.
+        // Mockito asks Byte Buddy's installer for the instrumentation before it attaches an agent of its own.
         Installer.premain(options, instrumentation);
     }
 
     /**
      * Rewrites the JDK's classes, unless that has been done. Attaches to the JVM if it was started without the agent.
      *
-     * @throws IllegalStateException if that is not possible; the message tells the user what to do
+     * @throws IllegalStateException if the classes cannot be rewritten; the message tells the user what to do
      */
     public static synchronized void install() {
         if (!installed && failure == null) {
@@ -92,7 +94,10 @@ public final class Agent {
         }
     }
 
-    /** Class loaders hash objects and take locks. The handlers of both must not need a class loader in turn. */
+    /**
+     * Loads the classes of the handlers that run during class loading. Class loaders hash objects and take locks, so
+     * these handlers must not need a class loader in turn.
+     */
     private static void loadWhatClassLoadingCalls() {
         IdentityHashes.beforeHashCode(new Object());
         IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);

@@ -7,13 +7,16 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** The jar that starts the {@link Agent} in a child JVM. A JVM that has to attach it later is slower, and warns. */
+/**
+ * The jar that starts the {@link Agent} in a child JVM. Without the jar, the JVM has to attach the agent later, which
+ * is slower and prints a warning.
+ */
 public final class AgentJar {
     private AgentJar() {}
 
     /**
-     * Writes the jar, and returns the flag that loads it. It holds only a manifest, because the child has Heddle on its
-     * class path, possibly as a folder.
+     * Writes the jar, and returns the flag that loads it. The jar holds only a manifest, because the child has Heddle
+     * on its class path, possibly as a folder.
      */
     public static String flag(Path file) throws IOException {
         Manifest manifest = new Manifest();

@@ -6,11 +6,12 @@ import java.util.function.Supplier;
 /**
  * A real thread that takes part in a simulation.
  *
- * <p>It either runs the code of a {@link SimulatedThread}, or it <i>observes</i>: it runs the engine, and the
- * scenario's functions that the engine calls. An observer sees the clock and the static fields of the process that ran
- * last, but nothing that it does changes the execution.
+ * <p>A carrier either runs the code of a {@link SimulatedThread}, or <i>observes</i>. An observer runs the engine, and
+ * the scenario's functions that the engine calls. It sees the clock and the static fields of the process that ran last,
+ * but nothing that it does changes the execution.
  *
- * <p>Carriers are found through a table, because thread-local variables belong to the application.
+ * <p>Carriers are found through a table, because a thread's thread-local variables are swapped for those of the
+ * simulated thread that it runs.
  */
 final class Carrier {
     private static final long ID = Memory.offset(Thread.class, "tid");

@@ -8,11 +8,12 @@ import java.lang.invoke.MethodType;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Loads the static fields of one class with the values of the process that uses it; see {@link StaticFields}.
+ * The static fields of one class, which are loaded with the values of the process that uses the class; see
+ * {@link StaticFields}.
  *
- * <p>Each process runs the class's initializer for itself. If the fields turn out to be constants, later processes
- * skip that, so that immutable objects keep their identity.
- * If a class has other static fields, its class loader can serve only one simulation at a time.
+ * <p>Each process runs the class's initializer for itself. If the fields turn out to be constants, later processes skip
+ * the initializer, so that immutable objects keep their identity. If a class has static fields that are not constants,
+ * its class loader can serve only one simulation at a time.
  */
 final class ClassStatics {
     private static final ClassValue<ClassStatics> ALL = new ClassValue<>() {
@@ -25,21 +26,22 @@ final class ClassStatics {
     private static final StaticState OUTSIDE = new StaticState();
 
     private final Class<?> type;
-    /** Null unless a superclass has static fields that belong to a process. */
+    /** The nearest superclass whose static fields belong to a process, or null. */
     private final ClassStatics parent;
-    /** Null if the class has no such fields itself. */
+    /** Null if the class itself has no static fields that belong to a process. */
     private final MethodHandle save;
     private final MethodHandle load;
     private final MethodHandle initializer;
     private final Object[] defaults;
     private final AtomicReference<Object> firstUser = new AtomicReference<>();
     /** True once the first user has run the initializer. */
-    private volatile boolean known;
+    private volatile boolean firstUseEnded;
     private volatile boolean constant;
     /** True if a field, or an object that it leads to, can change. */
     private boolean mutable;
-    /** True if the values have depended on a process. */
+    /** True if any run of the initializer has depended on its process. */
     private boolean varies;
+    /** The initialization whose values the fields hold now, or null. */
     private Initialization loaded;
 
     private ClassStatics(Class<?> type) {
@@ -60,7 +62,7 @@ final class ClassStatics {
         return ALL.get(type);
     }
 
-    /** Returns a generated method, or null. The methods are private, so those of a superclass are not found. */
+    /** Returns a generated method of this class, or null. Ignores the generated methods of superclasses. */
     private MethodHandle method(String name, MethodType signature) {
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
@@ -84,14 +86,14 @@ final class ClassStatics {
         if (!constant) {
             Carrier carrier = Carrier.current();
             Object user = carrier == null ? Thread.currentThread() : carrier.jvm;
-            boolean first = !known && isFirst(user);
+            boolean first = !firstUseEnded && isFirst(user);
             try {
                 if (!constant && (carrier != null || loaded == null)) {
                     use(carrier == null ? OUTSIDE : carrier.process().statics, carrier);
                 }
             } finally {
                 if (first) {
-                    known = true;
+                    firstUseEnded = true;
                     firstUser.set(this);
                 }
             }
@@ -104,7 +106,7 @@ final class ClassStatics {
      */
     private boolean isFirst(Object user) {
         boolean first = firstUser.compareAndSet(null, user);
-        while (!known && firstUser.get() != user) {
+        while (!firstUseEnded && firstUser.get() != user) {
             Thread.yield();
         }
         return first;
@@ -170,7 +172,11 @@ final class ClassStatics {
         initialized(own, carrier != null);
     }
 
-    /** @param watched false if nothing is known about what the initializer has done */
+    /**
+     * Records the values that an initializer has left, and decides if they are constants.
+     *
+     * @param watched false if the initializer ran outside of a simulation, so that its effects are unknown
+     */
     private void initialized(Initialization own, boolean watched) {
         activate(own);
         own.initial = save();
@@ -183,7 +189,7 @@ final class ClassStatics {
         }
     }
 
-    /** Adds the values that the scenario's method has assigned, such as a switch for a bug. */
+    /** Overwrites the initial values with those that the scenario's method has assigned, such as a switch for a bug. */
     private static Object[] assigned(Initialization defined, Object[] values) {
         for (int i = 0; i < values.length; i++) {
             Object before = defined.initial[i];

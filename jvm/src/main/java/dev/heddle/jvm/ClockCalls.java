@@ -26,7 +26,7 @@ public final class ClockCalls {
         return carrier == null ? System.currentTimeMillis() : TimeUnit.NANOSECONDS.toMillis(wallNanos(carrier));
     }
 
-    /** All classes of {@code java.time} read the system clock here. */
+    /** Returns the virtual time. All classes of {@code java.time} read the system clock through this method. */
     @Intercept.Body("java.time.Clock.currentInstant")
     public static Instant currentInstant() {
         return Instant.ofEpochSecond(0, wallNanos(Carrier.current()));

@@ -10,8 +10,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Code that the garbage collector would trigger. It never runs in a simulation, because its moment cannot be repeated.
- * The JDK would also keep that code, and with it the objects of a process that has ended.
+ * Code that the garbage collector would trigger. Such code never runs in a simulation, because the moment of a
+ * collection cannot be repeated. It is not registered with the JDK either, because the JDK would keep it, and with it
+ * the objects of a process that has ended.
  */
 public final class CollectorCalls {
     private CollectorCalls() {}
@@ -44,7 +45,9 @@ public final class CollectorCalls {
         };
     }
 
-    /** The original is shut down when it is collected. */
+    /**
+     * Returns an executor that, unlike the original, is not shut down when the garbage collector finds it unreachable.
+     */
     @Intercept.Body("java.util.concurrent.Executors.newSingleThreadExecutor")
     public static ExecutorService newSingleThreadExecutor() {
         return newSingleThreadExecutor(Executors.defaultThreadFactory());

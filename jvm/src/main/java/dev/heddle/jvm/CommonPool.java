@@ -18,7 +18,7 @@ final class CommonPool extends ForkJoinPool {
 
     CommonPool(SimulatedProcess process) {
         super(PARALLELISM, pool -> newThread(pool, process), null, false);
-        // The real common pool has no number.
+        // The superclass has taken a pool number, but the real common pool does not use one up.
         process.statics.giveBack("ForkJoinPool");
         this.process = process;
         plain = new Pool(process, new Pool.Kind(NAME, PARALLELISM, true));
@@ -30,7 +30,10 @@ final class CommonPool extends ForkJoinPool {
         return thread;
     }
 
-    /** An application may keep the pool in a static field that all nodes share, so the caller's process decides. */
+    /**
+     * Runs a task in the common pool of the caller's process. That may be another pool, because an application may keep
+     * this pool in a static field that all nodes share.
+     */
     @Override
     public void execute(Runnable task) {
         SimulatedProcess caller = SimulatedProcess.current();

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Recognizes objects that never change, so that all processes can share them. */
+/** A check for objects that never change, and that all processes can therefore share. */
 final class Constants {
     /** Larger structures, and those with cycles, count as mutable. */
     private static final int MAX_OBJECTS = 10_000;
     private static final int MAX_DEPTH = 50;
-    /** Immutable classes whose fields do not show it, by the beginnings of their names. */
+    /** The name prefixes of classes that count as immutable, even if their fields are not final. */
     private static final List<String> IMMUTABLE = List.of(
             "java.lang.invoke.", "java.lang.reflect.", "java.lang.Class", "java.lang.Module", "java.math.",
             "java.net.URI", "java.nio.charset.", "java.text.DecimalFormatSymbols", "java.time.",
@@ -31,8 +31,8 @@ final class Constants {
     private Constants() {}
 
     /**
-     * Returns true if all values are deeply immutable. Gives them their identity hashes, which must not depend on the
-     * execution that first asks for them.
+     * Returns true if all values are deeply immutable. If so, also gives them their identity hashes, because a hash
+     * must not depend on the execution that first asks for it.
      */
     static boolean freeze(Object[] values, Initialization initialization) {
         Constants walk = new Constants();

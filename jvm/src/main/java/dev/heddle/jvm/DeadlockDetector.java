@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 /** Finds threads that wait for each other, and pools whose threads all wait for work that needs one of them. */
 final class DeadlockDetector {
     private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
-    /** The virtual time for which a pool has to be stuck. Something other than its own work may free it before. */
+    /**
+     * The virtual time for which a pool has to be stuck before it is reported. The delay is needed because something
+     * other than the pool's own work may still wake its threads.
+     */
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final SimulatedJvm jvm;
@@ -56,7 +59,7 @@ final class DeadlockDetector {
         }
     }
 
-    /** Returns the thread that holds the lock that a thread waits for, or that it joins, or null. */
+    /** Returns the thread that a thread waits for: the holder of a lock, or the target of a join. Null if unknown. */
     private SimulatedThread awaitedBy(SimulatedThread thread) {
         return switch (thread.state) {
             case BLOCKED -> jvm.locks.holder(thread.lock);
@@ -72,7 +75,10 @@ final class DeadlockDetector {
         }
     }
 
-    /** Returns the threads of a pool if all wait forever, and one of them has caused work that waits for a thread. */
+    /**
+     * Returns the threads of a pool if all wait forever, and one of them has caused work that waits for a thread of the
+     * same pool. Otherwise returns an empty list.
+     */
     private List<SimulatedThread> stuck(Pool pool) {
         List<SimulatedThread> threads = waitingForever(thread -> thread.pool == pool && !thread.replaced);
         boolean stuck = threads.size() >= pool.kind().size() && pool.waiting().stream().anyMatch(job ->
@@ -94,20 +100,20 @@ final class DeadlockDetector {
         return jvm.suspended.stream().filter(inPool).filter(SimulatedThread::waitsForever).toList();
     }
 
-    /** Reports a pool if it is stuck now, and nothing has changed after a while. */
+    /** Reports a pool if it is stuck now, and none of its threads has run {@link #STUCK_NANOS} later. */
     private void watch(SimulatedProcess process, String name, Supplier<List<SimulatedThread>> stuck) {
         List<SimulatedThread> threads = stuck.get();
         if (!threads.isEmpty() && threads.stream().anyMatch(thread -> thread.watchedAt != thread.suspensions)) {
             threads.forEach(thread -> thread.watchedAt = thread.suspensions);
             int before = suspensions(threads);
-            Runnable judge = () -> {
+            Runnable reportIfStuck = () -> {
                 if (threads.equals(stuck.get()) && suspensions(threads) == before) {
                     report(threads, "pool", "all threads of " + name + " wait for work that needs one of them: "
                             + threads.stream().map(thread -> thread.owner() + place(thread)).distinct()
                                     .collect(Collectors.joining(", ")));
                 }
             };
-            jvm.port.arm(new Check(process.node().endpoint(), judge));
+            jvm.port.arm(new StuckTimer(process.node().endpoint(), reportIfStuck));
         }
     }
 
@@ -129,24 +135,27 @@ final class DeadlockDetector {
     }
 
     /** The timer after which a pool that is still stuck counts as deadlocked. */
-    private final class Check extends Timer {
-        private final Runnable judge;
+    private final class StuckTimer extends Timer {
+        private final Runnable reportIfStuck;
 
-        Check(Endpoint node, Runnable judge) {
+        StuckTimer(Endpoint node, Runnable reportIfStuck) {
             super(node, jvm.port.nowNanos() + STUCK_NANOS);
-            this.judge = judge;
+            this.reportIfStuck = reportIfStuck;
         }
 
-        /** A fault may keep an answer away for any time. So may asynchronous timing, while anything is pending. */
+        /**
+         * Reports the pool, or waits again if an answer may still come. A fault can delay an answer for any time, and
+         * so can asynchronous time while anything is pending.
+         */
         @Override
         protected void perform() {
             World world = jvm.world;
             boolean idle = world.ready().isEmpty() && world.channelCount() == 0
-                    && world.armed().stream().allMatch(Check.class::isInstance);
+                    && world.armed().stream().allMatch(StuckTimer.class::isInstance);
             if (idle || world.simulated() && world.faultFree()) {
-                judge.run();
+                reportIfStuck.run();
             } else {
-                jvm.port.arm(new Check(owner(), judge));
+                jvm.port.arm(new StuckTimer(owner(), reportIfStuck));
             }
         }
 

@@ -5,7 +5,7 @@ import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Questions about the stack of a thread. */
+/** Queries on the stack of a thread. */
 final class Frames {
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     /** Classes of the JDK that call the application while they hold a lock that the simulation does not know. */

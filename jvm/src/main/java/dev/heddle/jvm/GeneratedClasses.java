@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The classes that libraries such as Guice generate while they run. Each process generates them again, under the same
- * names, but a class loader accepts a name only once. So a later process gets the class of the first.
+ * names, but a class loader accepts a name only once. So a later process gets the class that the first process has
+ * defined.
  */
 public final class GeneratedClasses {
     private static final Map<ClassLoader, Map<ByteBuffer, Reference<Class<?>>>> DEFINED = new WeakHashMap<>();
@@ -44,7 +45,10 @@ public final class GeneratedClasses {
         return once(lookup.lookupClass().getClassLoader(), bytes.clone(), () -> lookup.defineClass(bytes));
     }
 
-    /** Runs outside of the simulation, because only the first process does the work. */
+    /**
+     * Defines a class, unless the loader already has a class with these bytes. Runs outside of the simulation, because
+     * only the first process defines the class, and that must not change its execution.
+     */
     private static Class<?> once(ClassLoader loader, byte[] bytes, Definer definer) throws Throwable {
         Object result = SimulatedJvm.outside(() -> {
             try {

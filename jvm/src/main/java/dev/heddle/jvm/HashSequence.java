@@ -6,15 +6,21 @@ import java.util.Map;
 
 /**
  * A source of identity hashes. Each class has a counter of its own, so that the hashes of the application's objects do
- * not depend on what the JDK hashes when it first needs something.
+ * not depend on the objects that the JDK hashes during its lazy initialization.
  */
 final class HashSequence {
-    /** Guice names classes by the hashes of these objects. New names in each execution would fill the memory. */
+    /**
+     * Guice names classes by the hashes of these objects. Their hashes ignore the seed, because new classes in each
+     * execution would fill the memory.
+     */
     private static final String GENERATORS = "com.google.inject.internal.aop.";
 
     private final Map<String, int[]> counts = new HashMap<>();
 
-    /** The first object of a class may be a singleton that outlives the execution, so it does not follow the seed. */
+    /**
+     * Returns the next hash for an object of a class. The first hash of each class ignores the seed, because its object
+     * may be a singleton that outlives the execution.
+     */
     long next(String className, long seed) {
         int[] count = counts.get(className);
         if (count == null) {

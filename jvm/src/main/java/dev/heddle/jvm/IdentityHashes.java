@@ -7,8 +7,9 @@ import java.util.HashSet;
 /**
  * Makes identity hashes, and so the order of a {@link HashSet}, follow from the seed.
  *
- * <p>HotSpot draws an object's hash when it is first asked for, and keeps it in the object's header. This class writes
- * a hash there just before. All code then sees the same value for the object, whether or not it is intercepted.
+ * <p>HotSpot draws an object's hash when the hash is first needed, and keeps it in the object's header. This class
+ * writes its own hash into the header just before that happens. All code then sees the same value for the object,
+ * whether or not it is intercepted.
  */
 public final class IdentityHashes {
     private static final long HEADER = 0;
@@ -67,14 +68,17 @@ public final class IdentityHashes {
         }
     }
 
-    /** The header of a locked object cannot be written, so an object that may be hashed later gets its hash now. */
+    /** Gives an object its hash before it is locked, because the header of a locked object cannot be written. */
     static void beforeLocking(Object object) {
         if (lacksHash(object) && (object instanceof Thread || !object.getClass().getModule().isNamed())) {
             assignNext(object, false);
         }
     }
 
-    /** Java 17 locks a thread in a synchronized method, which cannot be intercepted. */
+    /**
+     * Gives a thread its hash before it starts. In Java 17, {@code start} is a synchronized method, whose lock cannot
+     * be intercepted.
+     */
     @Intercept.BeforeCall("java.lang.Thread.start")
     public static void beforeStart(Thread thread) {
         if (ThreadCalls.runsNode()) {
@@ -82,7 +86,10 @@ public final class IdentityHashes {
         }
     }
 
-    /** A text that is created only when an execution is recorded must not use up a hash. */
+    /**
+     * Returns an observer's text of an object, with a constant instead of the hash. Some texts are created only when an
+     * execution is recorded, so creating a text must not use up a hash.
+     */
     @Intercept.Body(value = "java.lang.Object.toString", when = "isObserving")
     public static String textWithoutHash(Object object) {
         return object.getClass().getName() + "@0000000";
@@ -121,7 +128,7 @@ public final class IdentityHashes {
         if (carrier == null) {
             return;
         }
-        // Looking up the class hashes objects in turn.
+        // Leave the simulation, because looking up the class hashes objects, which would call this method again.
         SimulatedJvm jvm = carrier.jvm;
         SimulatedThread running = carrier.running;
         carrier.jvm = null;

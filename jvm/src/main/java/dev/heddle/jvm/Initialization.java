@@ -9,7 +9,7 @@ final class Initialization {
     final StaticState state;
     /** The threads that wait until another thread has run the initializer. */
     final List<SimulatedThread> waiting = new ArrayList<>();
-    /** The values of the fields, while those of another state are loaded. */
+    /** The saved values of the fields. They are up to date only while the fields hold the values of another state. */
     Object[] values;
     /** The values that the initializer has left, or null until it has ended. */
     Object[] initial;
@@ -19,23 +19,23 @@ final class Initialization {
     /** True if the initializer has read a clock, a property, random bits or other static state, or started a thread. */
     boolean dependsOnProcess;
     private final HashSequence hashes = new HashSequence();
-    private final long name;
+    private final long nameHash;
     private long draws;
 
     Initialization(StaticState state, Class<?> type, Object[] values) {
         this.state = state;
         this.values = values;
-        name = type.getName().hashCode();
+        nameHash = type.getName().hashCode();
     }
 
     /** Returns 64 random bits that do not depend on the moment at which the class is first used. */
     long draw() {
         dependsOnProcess = true;
-        return Mix64.mix(state.seed() + name, ++draws);
+        return Mix64.mix(state.seed() + nameHash, ++draws);
     }
 
     /** Returns an identity hash that is the same in every process, so that the class may still be a constant. */
     long nextHash(String className) {
-        return hashes.next(className, 0) + name;
+        return hashes.next(className, 0) + nameHash;
     }
 }

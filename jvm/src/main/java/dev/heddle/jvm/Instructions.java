@@ -25,7 +25,10 @@ public final class Instructions {
         ClassStatics.of(type).use();
     }
 
-    /** Called before the initializer of a class that all processes share. It runs once, so it must have no effect. */
+    /**
+     * Called before the initializer of a class that all processes share. The initializer runs in only one execution, so
+     * it runs as an observer, which cannot change that execution.
+     */
     public static void beginInitializer() {
         Carrier carrier = Carrier.current();
         if (carrier != null && carrier.initializers++ == 0) {

@@ -106,7 +106,7 @@ final class IntrinsicLocks {
         }
     }
 
-    /** Keeps each lock that the calling thread still holds, once. */
+    /** Removes duplicates from a thread's locks, as well as {@code released} and all locks that it no longer holds. */
     private static void prune(SimulatedThread thread, Object released) {
         List<Object> locked = thread.locked;
         for (int i = locked.size() - 1; i >= 0; i--) {

@@ -4,7 +4,7 @@ import dev.heddle.harness.world.Pending;
 
 /** Work that waits for a thread of a {@link Pool}: a task, or a mailbox. */
 public abstract class Job {
-    /** The pool in which it waits, or null. */
+    /** The pool in which the job waits, or null. */
     Pool pool;
     /** The result of {@link #next} that the engine can choose now, or null while no thread is free. */
     Pending offered;

@@ -3,7 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Task;
 
-/** A task that only names a step. The code of the step is given to {@link Port#ready}. */
+/** A task that only names a step. The code of the step is passed to {@link Port#ready}. */
 public class NamedTask extends Task {
     private final String text;
     private final boolean internal;

@@ -16,7 +16,10 @@ public final class OutsideCalls {
 
     private OutsideCalls() {}
 
-    /** Returns the error that ends the calling code: a node's code is rejected, and a scenario's function is wrong. */
+    /**
+     * Returns the error that ends the calling code. A node's call is reported as uncontrolled behavior, and the call of
+     * a scenario's function as an error in the scenario.
+     */
     static Error refusal(String what, String remedy) {
         SimulatedThread thread = SimulatedThread.current();
         return thread != null
@@ -24,7 +27,10 @@ public final class OutsideCalls {
                 : HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
     }
 
-    /** All sockets are created here. The other methods would first start threads that wait in native code. */
+    /**
+     * Refuses to open a socket. Selectors and asynchronous channels are refused too, because they would start threads
+     * that wait in native code before any socket is opened.
+     */
     @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
         "sun.nio.ch.UnixDomainSockets.socket", "java.net.InetAddress.isReachable",
         "java.nio.channels.spi.AbstractSelector.<init>", "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
@@ -43,7 +49,10 @@ public final class OutsideCalls {
         }
     }
 
-    /** Returns a standard input that nodes cannot read. It may be kept, so it is the same for all threads. */
+    /**
+     * Returns a standard input that nodes cannot read. The stream checks its caller on each read, because the
+     * application may keep it and pass it to other threads.
+     */
     static InputStream guarded(InputStream real) {
         return new FilterInputStream(real) {
             @Override
@@ -71,7 +80,7 @@ public final class OutsideCalls {
         return InetAddress.getLoopbackAddress();
     }
 
-    /** No name server is asked. */
+    /** Resolves only {@code localhost}, without asking a name server. */
     @Intercept.Body("java.net.InetAddress.getAllByName0")
     public static InetAddress[] addresses(String host) throws UnknownHostException {
         if (!host.equalsIgnoreCase(LOCALHOST)) {
@@ -85,7 +94,10 @@ public final class OutsideCalls {
         return address.isLoopbackAddress() ? LOCALHOST : address.getHostAddress();
     }
 
-    /** Tools such as Mockito start a process when they are first used, which is not a node's doing. */
+    /**
+     * Refuses to start a process for a node. Observers may start one, because tools such as Mockito do so when they are
+     * first used.
+     */
     @Intercept.BeforeBody("java.lang.ProcessBuilder.start")
     public static void beforeProcess() {
         if (ThreadCalls.runsNode()) {
@@ -114,7 +126,10 @@ public final class OutsideCalls {
         }
     }
 
-    /** Code under test also runs outside of a simulation, for example when a report calls {@code toString}. */
+    /**
+     * Refuses to end the JVM outside of a simulation. Code under test also runs there, for example when a report calls
+     * {@code toString}.
+     */
     @Intercept.BeforeCall(value = {"java.lang.System.exit", "java.lang.Runtime.exit", "java.lang.Runtime.halt",
         "java.lang.System.setSecurityManager"}, by = Intercept.Callers.CODE_UNDER_TEST)
     public static void beforeEndOfHeddle() {
@@ -123,7 +138,7 @@ public final class OutsideCalls {
         }
     }
 
-    /** A crash runs no shutdown hooks, and Heddle's own process must not run them either. */
+    /** Ignores the hook. A crash runs no shutdown hooks, and Heddle's own process must not run them either. */
     @Intercept.Body("java.lang.Runtime.addShutdownHook")
     public static void addShutdownHook() {
         // There is nothing to record.

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
  * A pool with a fixed number of threads. Jobs get a thread in the order of their arrival, and the engine chooses among
  * those that have one.
  *
- * <p>It imitates the JDK's pools, because a job that runs on the engine's thread is a hundred times as fast as a switch
- * to another thread.
+ * <p>This class imitates the JDK's pools instead of using them, because a job that runs on the engine's thread is a
+ * hundred times as fast as a job that needs a switch to another thread.
  */
 public final class Pool implements Executor {
     private final SimulatedProcess process;
@@ -28,8 +28,8 @@ public final class Pool implements Executor {
      * The configuration of a pool.
      *
      * @param name the prefix of the names of its threads
-     * @param compensates true if it adds a thread for each thread that waits by {@link ForkJoinPool#managedBlock} or
-     *     Scala's {@code blocking}, as a fork-join pool does
+     * @param compensates true if the pool adds a thread for each thread that waits by {@link ForkJoinPool#managedBlock}
+     *     or Scala's {@code blocking}, as a fork-join pool does
      */
     public record Kind(String name, int size, boolean compensates) {}
 
@@ -64,7 +64,12 @@ public final class Pool implements Executor {
         return taken < kind.size();
     }
 
-    /** @param first true if the job is about to give back a thread, and takes that thread again */
+    /**
+     * Adds a job, which gets a free thread or waits for one.
+     *
+     * @param first true to put the job ahead of all waiting jobs, so that it gets the thread that it is about to
+     *     release
+     */
     public void add(Job job, boolean first) {
         job.pool = this;
         if (hasFreeThread()) {

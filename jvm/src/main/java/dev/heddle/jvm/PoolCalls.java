@@ -38,13 +38,16 @@ public final class PoolCalls {
         return SimulatedThread.current() == null ? real : CommonPool.PARALLELISM;
     }
 
-    /** The number of parts into which a parallel stream is split. */
+    /** Returns the number of parts into which a parallel stream is split. */
     @Intercept.Read("java.util.stream.AbstractTask.LEAF_TARGET")
     public static int leafTarget(int real) {
         return SimulatedThread.current() == null ? real : 4 * CommonPool.PARALLELISM;
     }
 
-    /** The JDKs implement the timeouts of futures in different ways, which would take different steps. */
+    /**
+     * Implements the timeout of a future. The JDK's own implementation differs between versions, and so would the steps
+     * of an execution.
+     */
     @Intercept.Body("java.util.concurrent.CompletableFuture.orTimeout")
     public static Object orTimeout(CompletableFuture<?> future, long time, TimeUnit unit) {
         return unlessDone(future, () -> future.completeExceptionally(new TimeoutException()), unit.toNanos(time));
@@ -86,7 +89,7 @@ public final class PoolCalls {
         });
     }
 
-    /** The threads of {@link AsynchronousFileChannel}s, except on Windows. */
+    /** Returns the pool of {@link AsynchronousFileChannel}s, except on Windows. */
     @Intercept.Read("sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor?")
     public static Object fileThreads(Object real) {
         SimulatedThread thread = SimulatedThread.current();
@@ -101,7 +104,10 @@ public final class PoolCalls {
         }
     }
 
-    /** A task's future is complete before its thread is ready for the next task. Others may notice the gap. */
+    /**
+     * Lets a pool's thread be preempted between two tasks. A task's future is complete before its thread is ready for
+     * the next task, and other threads may notice that gap.
+     */
     @Intercept.BeforeBody("java.util.concurrent.ThreadPoolExecutor.getTask")
     public static void beforeGetTask() {
         SimulatedThread thread = SimulatedThread.current();

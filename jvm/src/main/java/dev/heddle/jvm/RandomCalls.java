@@ -15,8 +15,8 @@ public final class RandomCalls {
     private static final long SEED = Memory.offset(Random.class, "seed");
     /** The seed that marks a {@link Random} that was created without one. */
     private static final long UNSEEDED = 0x4EDD1E5EED5L;
-    private static final Random NODES = new Random(UNSEEDED);
-    private static final long UNSEEDED_STATE = state(NODES);
+    private static final Random SHUFFLER = new Random(UNSEEDED);
+    private static final long UNSEEDED_STATE = state(SHUFFLER);
 
     private RandomCalls() {}
 
@@ -30,8 +30,8 @@ public final class RandomCalls {
     }
 
     /**
-     * Marks a new generator instead of seeding it, because it may be kept for later executions. The constructor
-     * combines the result with the clock.
+     * Marks a new generator as unseeded. A real seed would not do, because the generator may be kept for later
+     * executions. The constructor XORs the result with the clock, which leaves {@link #UNSEEDED}.
      */
     @Intercept.Body("java.util.Random.seedUniquifier")
     public static long seedUniquifier() {
@@ -70,13 +70,16 @@ public final class RandomCalls {
         return draw();
     }
 
-    /** Pools choose a queue by this number. */
+    /** Returns the same probe for all threads. Pools choose a queue by this number. */
     @Intercept.Body("java.util.concurrent.ThreadLocalRandom.getProbe")
     public static int probe() {
         return 1;
     }
 
-    /** The JDK's own choices differ between its versions, so they leave the node's generator as it is. */
+    /**
+     * Returns random bits for the JDK's internal choices. These choices differ between JDK versions, so they must not
+     * draw from the node's generator.
+     */
     @Intercept.Body("java.util.concurrent.ThreadLocalRandom.nextSecondarySeed")
     public static int nextSecondarySeed() {
         SimulatedThread thread = SimulatedThread.current();
@@ -84,7 +87,7 @@ public final class RandomCalls {
         return (int) (own ? thread.process.drawAside() : Carrier.current().process().statics.drawAside());
     }
 
-    /** {@link UUID#randomUUID} draws here too. */
+    /** Fills an array with random bytes. {@link UUID#randomUUID} uses this method too. */
     @Intercept.Body("java.security.SecureRandom.nextBytes")
     public static void nextBytes(Object random, byte[] bytes) {
         for (int i = 0; i < bytes.length; i += Long.BYTES) {
@@ -107,10 +110,10 @@ public final class RandomCalls {
         return new Random(UNSEEDED);
     }
 
-    /** The generator of {@link Collections#shuffle(List)}. */
+    /** Returns the generator of {@link Collections#shuffle(List)}. */
     @Intercept.Read("java.util.Collections.r")
     public static Object shuffler(Object real) {
-        return Carrier.current() == null ? real : NODES;
+        return Carrier.current() == null ? real : SHUFFLER;
     }
 
     @Intercept.Read("java.util.SplittableRandom.defaultGen")
@@ -118,7 +121,7 @@ public final class RandomCalls {
         return Carrier.current() == null ? real : new AtomicLong(draw());
     }
 
-    /** The first index of an iteration over {@link Set#of} and {@link Map#of}. */
+    /** Returns the salt that determines the first index of an iteration over {@link Set#of} and {@link Map#of}. */
     @Intercept.Read("java.util.ImmutableCollections.SALT32L")
     public static long salt(long real) {
         Carrier carrier = Carrier.current();
@@ -131,14 +134,17 @@ public final class RandomCalls {
         return carrier == null ? real : (salt(carrier) & 1) == 0;
     }
 
-    /** The result of an initializer may be kept for later executions, so it must not follow the seed. */
+    /**
+     * Returns a salt that follows from the seed. Initializers and the background process get a constant, because their
+     * results may be kept for later executions.
+     */
     private static long salt(Carrier carrier) {
         boolean kept = carrier.initialization != null || carrier.initializers > 0
                 || carrier.running != null && carrier.running.process.node() == null;
         return Mix64.mix(kept ? 1 : carrier.process().statics.seed() + 1) >>> Integer.SIZE;
     }
 
-    /** Applications derive ids from the process id. */
+    /** Returns a constant in a simulation, because applications derive their own ids from the process id. */
     @Intercept.Call(value = "java.lang.ProcessHandle.pid", by = Intercept.Callers.CODE_UNDER_TEST)
     public static long pid(ProcessHandle process) {
         return Carrier.current() == null ? process.pid() : 1;

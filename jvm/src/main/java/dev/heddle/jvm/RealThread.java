@@ -17,7 +17,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     private final SimulatedThread simulated;
     private boolean borrowed;
     private boolean started;
-    /** The worker's thread-local variables while it is idle, and those of the lender while it runs. */
+    /** The worker's thread-local variables while it is idle, and those of the borrowed thread while the worker runs. */
     private Object locals;
     private Object inheritable;
     private SimulatedThread outerMounted;
@@ -81,7 +81,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     }
 
     /** Returns true if the application has created the thread. */
-    boolean isOwn() {
+    boolean isApplicationThread() {
         return !borrowed;
     }
 
@@ -98,7 +98,10 @@ final class RealThread implements ExecutionThreads.Waiter {
         return simulated.carrier.thread;
     }
 
-    /** A thread in {@code wait} has to release the real lock, which only the real method does. */
+    /**
+     * Blocks the real thread. A thread in {@code wait} has to release the real lock, which only the real
+     * {@link Object#wait} can do.
+     */
     @Override
     public void block() throws InterruptedException {
         if (simulated.inWait) {
@@ -111,7 +114,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     @Override
     public void unblock(Runnable giveTurn) {
         Thread thread = thread();
-        if (isOwn() && !started) {
+        if (isApplicationThread() && !started) {
             started = true;
             restoreInterrupt();
             simulated.process.jvm.world.threads().started(thread);

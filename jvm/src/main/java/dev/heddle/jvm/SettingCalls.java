@@ -14,7 +14,10 @@ public final class SettingCalls {
 
     private SettingCalls() {}
 
-    /** An initializer that all processes share may keep the result, so it sees no settings. */
+    /**
+     * Returns a setting of the calling process, or {@code unset}. An initializer that all processes share always gets
+     * {@code unset}, because it may keep the result.
+     */
     private static <T> T get(String name, Class<T> type, T unset) {
         Carrier carrier = Carrier.current();
         Object value = carrier == null || carrier.initializers > 0 ? null : carrier.process().statics.setting(name);

@@ -15,7 +15,7 @@ final class SharedAccesses {
     private final Preemptions preemptions;
     private final Map<String, Variable> variables = new HashMap<>();
     private boolean concurrent;
-    private boolean on;
+    private boolean enabled;
 
     /** The last access to a field, or to any object of a class. */
     private static final class Variable {
@@ -41,10 +41,10 @@ final class SharedAccesses {
 
     /** Switches the checks on if a preemption can happen, and off otherwise. */
     void update() {
-        if (on != (concurrent && preemptions.arePossible())) {
-            on = !on;
+        if (enabled != (concurrent && preemptions.arePossible())) {
+            enabled = !enabled;
             synchronized (SharedAccesses.class) {
-                watching += on ? 1 : -1;
+                watching += enabled ? 1 : -1;
             }
         }
     }
@@ -82,8 +82,11 @@ final class SharedAccesses {
         }
     }
 
-    /** An initializer is not preempted, because it may run in one execution and not in the next. */
+    /**
+     * Returns true if a thread may be preempted now. An initializer is not preempted, because it may run in one
+     * execution and not in the next.
+     */
     private boolean isWatched(SimulatedThread thread) {
-        return on && thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive();
+        return enabled && thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive();
     }
 }

@@ -29,6 +29,7 @@ public final class SimulatedJvm {
     final List<SimulatedThread> suspended = new ArrayList<>();
     /** The process whose clock and static fields the scenario's functions see. */
     SimulatedProcess observed;
+    /** The number of threads that are preempted now. */
     int preempted;
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess background;
@@ -125,7 +126,7 @@ public final class SimulatedJvm {
         Thread thread = Thread.currentThread();
         Carrier known = Carrier.of(thread);
         Carrier carrier = known == null ? Carrier.add(thread, this) : known;
-        // Workers borrow whichever thread is idle, so all these threads look alike.
+        // Workers borrow whichever thread is idle, so all these threads must have the same identity hash.
         IdentityHashes.assign(thread, 1);
         SimulatedJvm outerJvm = carrier.jvm;
         SimulatedThread outer = carrier.running;
@@ -156,7 +157,7 @@ public final class SimulatedJvm {
         return preempted > 0;
     }
 
-    /** Tells that several actors, tasks or threads may share memory from now on, so that preemption can matter. */
+    /** Records that several actors, tasks or threads may share memory from now on, so that preemption can matter. */
     public void becomesConcurrent() {
         accesses.becomeConcurrent();
     }
@@ -174,7 +175,10 @@ public final class SimulatedJvm {
         processes.removeIf(process -> process.node() == node);
     }
 
-    /** Returns a suspended thread of a node, or null. A thread in {@code wait} needs its lock again to end. */
+    /**
+     * Returns a suspended thread of a node that can end now, or null. A thread in {@code wait} cannot end while another
+     * thread holds its lock.
+     */
     private SimulatedThread nextToEnd(Node node) {
         for (int i = 0; i < suspended.size(); i++) {
             SimulatedThread thread = suspended.get(i);

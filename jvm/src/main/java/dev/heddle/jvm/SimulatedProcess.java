@@ -59,11 +59,14 @@ public final class SimulatedProcess {
         return attachment;
     }
 
-    public void attach(Object adaptersOwn) {
-        attachment = adaptersOwn;
+    public void attach(Object value) {
+        attachment = value;
     }
 
-    /** Lets {@link System#exit} end the calling code and tell its status to a function. By default it is refused. */
+    /**
+     * Makes {@link System#exit} pass its status to a handler and end the calling code. Without a handler, the call is
+     * refused.
+     */
     public void onExit(IntConsumer handler) {
         onExit = handler;
     }
@@ -85,7 +88,10 @@ public final class SimulatedProcess {
         return workers.call(owner, code);
     }
 
-    /** The results of background work outlive the execution, so they must not depend on the work before it. */
+    /**
+     * Restarts the random numbers of the background process. The results of background work outlive the execution, so
+     * they must not depend on the work that ran before.
+     */
     private void restartDraws() {
         if (node == null) {
             draws = 0;

@@ -27,39 +27,41 @@ public final class SimulatedThread {
     /** A wait of more than 70 years counts as endless, because its deadline could overflow. */
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
-    /** The reason why a thread does not run. */
+    /** The state of a thread, including the reason why it waits. */
     enum State { NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED }
 
     final SimulatedProcess process;
     final Spinning spinning = new Spinning(this);
-    /** The objects whose intrinsic locks it has taken; it may have released some of them since. */
+    /** The objects whose intrinsic locks the thread has taken; it may have released some of them since. */
     final List<Object> locked = new ArrayList<>();
     String name;
     Carrier carrier;
     /** The pool of a worker, or null. */
     Pool pool;
-    /** The JDK's pool that a started thread works for, and true once it has submitted a task to that pool. */
+    /** The JDK's pool that a thread of the application works for, or null. */
     ThreadPoolExecutor executor;
+    /** True if the thread's current task has submitted another task to {@link #executor}. */
     boolean feedsExecutor;
     State state = State.NEW;
-    /** The object that it is parked on, or null. */
+    /** The object that the thread is parked on, or null. */
     Object blocker;
-    /** The object whose intrinsic lock it needs to go on, or null. */
+    /** The object whose intrinsic lock the thread needs to go on, or null. */
     Object lock;
     /** True within a call of {@code wait} on {@link #lock}. */
     boolean inWait;
-    /** True if its last call of {@code wait} ended by a notification. */
+    /** True if the last call of {@code wait} ended by a notification. */
     boolean notified;
-    /** The message, timer or task that its code was handling when it was last suspended. */
+    /** The message, timer or task that the thread was handling when it was last suspended. */
     Pending handled;
-    /** Counts its suspensions. */
+    /** The number of times that the thread has been suspended. */
     int suspensions;
     /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
     int watchedAt;
-    /** True if its pool has added a thread for the time of its current wait. */
+    /** True if the pool has added another thread for as long as this thread waits. */
     boolean replaced;
+    /** True if the thread has been unparked, so that its next call of {@code park} returns at once. */
     boolean permit;
-    /** The interrupt status while it is suspended. */
+    /** The interrupt status while the thread is suspended. */
     boolean interrupted;
     private final RealThread real = new RealThread(this);
     private Endpoint owner;
@@ -101,8 +103,8 @@ public final class SimulatedThread {
         return attachment;
     }
 
-    public void attach(Object adaptersOwn) {
-        attachment = adaptersOwn;
+    public void attach(Object value) {
+        attachment = value;
     }
 
     // ---- beginning and end ----
@@ -113,7 +115,7 @@ public final class SimulatedThread {
         state = State.RUNNING;
         spinning.reset();
         real.borrow(on);
-        runs();
+        beginRunning();
     }
 
     /** Returns false if a worker runs within the code of another thread. */
@@ -127,7 +129,7 @@ public final class SimulatedThread {
         real.giveBack();
     }
 
-    /** Registers a new thread of the application. It really starts when the engine chooses it. */
+    /** Registers a new thread of the application. The real thread starts only when the engine chooses it. */
     void start(Thread thread) {
         carrier = Carrier.add(thread, process.jvm);
         carrier.jvm = process.jvm;
@@ -141,8 +143,8 @@ public final class SimulatedThread {
     }
 
     /** Returns true for a thread of the application, and false for a worker. */
-    boolean isStarted() {
-        return real.isOwn();
+    boolean isApplicationThread() {
+        return real.isApplicationThread();
     }
 
     /** Called on a thread of the application when its code has ended. */
@@ -228,7 +230,7 @@ public final class SimulatedThread {
         suspend();
     }
 
-    /** Returns true if it waits without a timeout. */
+    /** Returns true if the thread waits without a timeout. */
     boolean waitsForever() {
         return timeout == null && (state == State.PARKED || state == State.WAITING || state == State.BLOCKED);
     }
@@ -312,11 +314,13 @@ public final class SimulatedThread {
             jvm.port.continues(owner, handled);
         }
         leaveSuspension();
-        runs();
+        beginRunning();
         jvm.world.threads().resume(real);
     }
 
-    /** Lets a suspended thread of a node that is down end its code. */
+    /**
+     * Resumes a suspended thread of a node that is down, so that its stack unwinds. Returns when its code has ended.
+     */
     void abandon() {
         leaveSuspension();
         SimulatedJvm.outside(() -> {
@@ -332,7 +336,7 @@ public final class SimulatedThread {
         timeout = null;
     }
 
-    private void runs() {
+    private void beginRunning() {
         if (process.node() != null) {
             process.jvm.observed = process;
             process.jvm.accesses.update();

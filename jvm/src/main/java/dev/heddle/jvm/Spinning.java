@@ -8,16 +8,23 @@ import java.util.concurrent.TimeUnit;
  */
 final class Spinning {
     /** The number of polls after which the thread pauses. */
-    private static final int POLLS = 10_000;
+    private static final int POLLS_PER_PAUSE = 10_000;
     /** A reading of the clock counts as this many polls. */
     static final int CLOCK = 10;
-    static final int YIELD = POLLS;
-    /** The first pauses are as long as the polls would really take. Later pauses grow, so that long waits end. */
+    /** A call of {@code yield} counts as this many polls, so each call pauses the thread. */
+    static final int YIELD = POLLS_PER_PAUSE;
+    /**
+     * The number of short pauses, which are as long as the polls would really take. Later pauses grow, so that a long
+     * wait needs few steps.
+     */
     private static final int SHORT_PAUSES = 1_000;
     private static final long SHORT_NANOS = 100_000;
     private static final long LONGEST_NANOS = 100_000_000;
 
-    /** The virtual time after which the loop of a handler or task counts as endless. A thread may poll for ever. */
+    /**
+     * The virtual time after which the loop of a handler or task counts as endless. A thread of the application may
+     * poll forever.
+     */
     private static final long ENDLESS_SECONDS = 60;
 
     private final SimulatedThread thread;
@@ -50,11 +57,11 @@ final class Spinning {
             return;
         }
         if (suspensions != thread.suspensions) {
-            // The thread has really waited since.
+            // The thread has waited for another reason since its last pause, so it is not spinning.
             reset();
         }
         polls += count;
-        if (polls >= POLLS) {
+        if (polls >= POLLS_PER_PAUSE) {
             polls = 0;
             pause();
         }

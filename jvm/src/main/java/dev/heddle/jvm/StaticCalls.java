@@ -41,7 +41,10 @@ public final class StaticCalls {
         state().replace(properties);
     }
 
-    /** The JDK's own reads are left out, because it makes many of them only once. */
+    /**
+     * Records that the calling code depends on the system properties of its process. Reads by the JDK itself are not
+     * recorded, because the JDK makes many of them only once.
+     */
     @Intercept.BeforeCall(value = {"java.lang.System.getProperties", "java.lang.System.getProperty",
         "java.lang.System.setProperty", "java.lang.System.clearProperty", "java.lang.Boolean.getBoolean",
         "java.lang.Integer.getInteger", "java.lang.Long.getLong"}, by = Intercept.Callers.CODE_UNDER_TEST)
@@ -61,7 +64,9 @@ public final class StaticCalls {
         return state == null ? real : state.value("drivers", CopyOnWriteArrayList::new);
     }
 
-    /** Each process looks for drivers when it first needs one. */
+    /**
+     * Returns false until the process has looked for drivers. Each process looks for drivers when it first needs one.
+     */
     @Intercept.Read("java.sql.DriverManager.driversInitialized")
     public static boolean hasDrivers(boolean real) {
         StaticState state = state();
@@ -69,7 +74,7 @@ public final class StaticCalls {
         return state == null ? real : state.next("driversInitialized") > 1;
     }
 
-    /** Each process registers its beans under the same names, so it needs a server of its own. */
+    /** Returns the process's own server, because all processes register their beans under the same names. */
     @Intercept.Call(value = "java.lang.management.ManagementFactory.getPlatformMBeanServer",
             by = Intercept.Callers.CODE_UNDER_TEST)
     public static MBeanServer beanServer() {
@@ -141,7 +146,11 @@ public final class StaticCalls {
         }
     }
 
-    /** A handle shows the values that were loaded last, so it is exact only if it is used at once or in its class. */
+    /**
+     * Loads the static fields of a class before a handle to them is created. Accesses through the handle are not
+     * intercepted, and see the values that were loaded last. So they are correct only directly after this call, or in
+     * the class itself.
+     */
     @Intercept.BeforeCall(value = {LOOKUP + "findStaticVarHandle", LOOKUP + "findStaticGetter",
         LOOKUP + "findStaticSetter", LOOKUP + "ensureInitialized", "sun.misc.Unsafe.ensureClassInitialized"},
             by = Intercept.Callers.CODE_UNDER_TEST)

@@ -18,7 +18,10 @@ public final class StaticState {
     final Map<ClassStatics, Initialization> classes = new HashMap<>();
     /** The identity hashes of the application's objects. */
     final HashSequence hashes = new HashSequence();
-    /** The identity hashes that observers and the background cause, so that those above do not depend on them. */
+    /**
+     * The identity hashes that observers and the background process ask for. They are separate, so that they do not
+     * change {@link #hashes}.
+     */
     final HashSequence otherHashes = new HashSequence();
     /** True if several nodes use this state. */
     final boolean shared;

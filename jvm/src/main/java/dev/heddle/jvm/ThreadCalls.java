@@ -51,11 +51,12 @@ public final class ThreadCalls {
         }
     }
 
+    /** Returns true if the calling thread runs a simulated thread, and false if it observes or is in no simulation. */
     public static boolean runsNode() {
         return SimulatedThread.current() != null;
     }
 
-    /** An exception that the application has no handler for is a failure of its node. */
+    /** Passes an exception to the application's handler. If there is none, reports a failure of the node. */
     @Intercept.Body(value = "java.lang.Thread.dispatchUncaughtException", when = "runsNode")
     public static void uncaught(Thread thread, Throwable thrown) {
         SimulatedThread own = SimulatedThread.current();
@@ -92,7 +93,7 @@ public final class ThreadCalls {
         return thread != Thread.currentThread() && runsNode();
     }
 
-    /** A thread that runs no code of this simulation is out of the application's reach. */
+    /** Interrupts another thread of this simulation. Ignores all other threads. */
     @Intercept.Body(value = "java.lang.Thread.interrupt", when = "isOther")
     public static void interrupt(Thread target) {
         SimulatedThread thread = SimulatedThread.on(target);
@@ -132,17 +133,17 @@ public final class ThreadCalls {
         };
     }
 
-    /** A worker has the name that the thread of a real pool would have. */
+    /** Returns the name of a thread. A worker has the name that the thread of a real pool would have. */
     @Intercept.Call(value = "java.lang.Thread.getName", by = Intercept.Callers.CODE_UNDER_TEST)
     public static String name(Thread target) {
         SimulatedThread thread = SimulatedThread.on(target);
-        return thread == null || thread.isStarted() ? target.getName() : thread.name;
+        return thread == null || thread.isApplicationThread() ? target.getName() : thread.name;
     }
 
     @Intercept.Call(value = "java.lang.Thread.setName", by = Intercept.Callers.CODE_UNDER_TEST)
     public static void rename(Thread target, String name) {
         SimulatedThread thread = SimulatedThread.on(target);
-        if (thread == null || thread.isStarted()) {
+        if (thread == null || thread.isApplicationThread()) {
             target.setName(name);
         } else {
             thread.name = Objects.requireNonNull(name, "name");
@@ -158,13 +159,15 @@ public final class ThreadCalls {
             return target.getId();
         }
         SimulatedThread thread = SimulatedThread.on(target);
-        // An observer runs on whichever thread is idle.
+        // An observer runs on whichever thread is idle, so all observers have the same id.
         return thread == null && target == carrier.thread
                 ? 1
-                : carrier.process().statics.threadId(thread == null || thread.isStarted() ? target : thread);
+                : carrier.process().statics.threadId(thread == null || thread.isApplicationThread() ? target : thread);
     }
 
-    /** Only one thread runs at a time, so a virtual thread can be an ordinary thread. */
+    /**
+     * Creates an ordinary thread in place of a virtual thread. That is enough, because only one thread runs at a time.
+     */
     @Intercept.Body("java.lang.ThreadBuilders.newVirtualThread?")
     public static Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
         return new Virtual(task, name == null ? "" : name, (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);

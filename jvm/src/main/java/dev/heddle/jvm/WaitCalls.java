@@ -111,7 +111,7 @@ public final class WaitCalls {
         sleep(millis, 0);
     }
 
-    /** An observer does not sleep. */
+    /** Sleeps in virtual time. Returns at once if the caller is an observer. */
     @Intercept.Call("java.lang.Thread.sleep")
     public static void sleep(long millis, int nanos) throws InterruptedException {
         Carrier carrier = Carrier.current();
@@ -135,7 +135,10 @@ public final class WaitCalls {
         }
     }
 
-    /** The JDK's own loops end in a call of {@code park}, and differ between its versions. */
+    /**
+     * Lets other threads run. The JDK's own calls are not intercepted, because its spin loops differ between versions,
+     * and end in a call of {@code park} anyway.
+     */
     @Intercept.Call(value = {"java.lang.Thread.yield", "java.lang.Thread.onSpinWait"},
             by = Intercept.Callers.CODE_UNDER_TEST)
     public static void spin() {

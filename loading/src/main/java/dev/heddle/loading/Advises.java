@@ -9,7 +9,7 @@ import java.lang.annotation.RetentionPolicy;
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Advises {
-    /** The names of the classes. A name that ends with {@code *} stands for all names that begin like it. */
+    /** The names of the classes. A name that ends with {@code *} stands for all names with that prefix. */
     String[] value();
 
     /** The names of the advised methods, each of which the classes must declare or call. */

@@ -101,7 +101,10 @@ public final class BundledJars {
         return temporary;
     }
 
-    /** Deletes the jars outside the cache. Only a process that halts must call this; a normal exit deletes them too. */
+    /**
+     * Deletes the jars outside the cache. Only a process that halts needs to call this method, because a normal exit
+     * deletes the jars anyway.
+     */
     public static synchronized void deleteTemporaryFiles() {
         if (temporary != null) {
             File[] files = temporary.toFile().listFiles();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The folder that keeps woven classes and unpacked jars between runs. It may be deleted at any time. */
 final class CacheFolder {
 
-    /** The folder to use instead of the platform's, or {@code off}. */
+    /** The environment variable that names a folder to use instead of the platform's, or is {@code off}. */
     static final String VARIABLE = "HEDDLE_CACHE";
 
     private static final String ARCHIVE = ".classes";

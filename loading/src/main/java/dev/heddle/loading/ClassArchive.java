@@ -17,9 +17,9 @@ import java.util.zip.CRC32C;
 /**
  * Woven classes, kept in one file between runs.
  *
- * <p>Each class is appended as soon as it is known, by a single write with a checksum. So several processes can use
- * the file at once without a lock, and a process may end at any moment. A file with damaged or repeated records is
- * replaced by a clean one. If the file cannot be used, the archive is held in memory only.
+ * <p>Each class is appended as soon as it is known, by a single write with a checksum. So several processes can use the
+ * file at once without a lock, and a process may end at any moment. A file with damaged or repeated records is replaced
+ * by a clean copy. If the file cannot be used, the archive is held in memory only.
  */
 final class ClassArchive {
 

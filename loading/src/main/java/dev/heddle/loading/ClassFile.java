@@ -5,7 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassReader;
 
-/** The parts of a class file that decide if the class must be woven: its superclass and the constants to look for. */
+/**
+ * The facts that are read from a class file without parsing its code.
+ *
+ * @param superclass the name of the superclass, with slashes
+ * @param mentionsMarker true if the constant pool has a text that was looked for
+ */
 record ClassFile(String superclass, boolean mentionsMarker) {
 
     private static final int MAGIC = 0xCAFEBABE;
@@ -21,7 +26,7 @@ record ClassFile(String superclass, boolean mentionsMarker) {
     /**
      * Reads the constant pool and the header.
      *
-     * @param isMarker names to look for among the constants
+     * @param isMarker accepts the texts to look for among the constants
      * @throws IllegalArgumentException if the bytes are not those of a class
      */
     static ClassFile read(byte[] bytes, Predicate<String> isMarker) {

@@ -17,7 +17,7 @@ final class JoinPoints {
     private final List<JoinPoint> all = new ArrayList<>();
 
     /**
-     * One piece of advice in one class, or in the classes whose names begin alike.
+     * One piece of advice in one class, or in the classes whose names have a common prefix.
      *
      * @param advice the name of the method that AspectJ has generated for the advice
      * @param type the name with slashes
@@ -97,7 +97,10 @@ final class JoinPoints {
                 .filter(name -> name.indexOf('/', folder.length()) < 0).findFirst().orElse(null);
     }
 
-    /** Scala prefixes the name of a private method with its class if another class calls it. */
+    /**
+     * Returns true if any of the classes declares or calls a method. Scala prefixes the name of a private method with
+     * the name of its class if another class calls the method.
+     */
     private static boolean mention(List<byte[]> classes, String method) {
         return classes.stream().anyMatch(bytes -> ClassFile.read(
                 bytes, constant -> constant.equals(method) || constant.endsWith("$$" + method)).mentionsMarker());

@@ -24,21 +24,21 @@ enum Library {
 
     /** The package of its classes, with slashes. */
     final String folder;
-    private final String versions;
+    private final String versionPrefix;
     /** The newest version that Heddle is tested with. */
     private final String newest;
 
-    Library(String title, String folder, String versions, String supported, String newest) {
+    Library(String title, String folder, String versionPrefix, String supported, String newest) {
         this.newest = newest;
         this.title = title;
         this.folder = folder;
-        this.versions = versions;
+        this.versionPrefix = versionPrefix;
         this.supported = supported;
     }
 
     /**
-     * Returns the library of a class path, or null if there is none. If there are two, it is the one that Heddle's API
-     * on the class path links to.
+     * Returns the library of a class path, or null if there is none. If the class path has both libraries, returns the
+     * library that Heddle's API on the class path links to.
      *
      * @throws LoadingException if the version is not supported, or the choice is unclear
      */
@@ -76,10 +76,10 @@ enum Library {
         return version.find() ? version.group(1) : "";
     }
 
-    /** Refuses another line of versions of Akka. A later Pekko is tried. */
+    /** Refuses a version outside the supported series, such as Akka 2.5 or 2.7. Accepts any newer Pekko. */
     private void requireSupported(ClassPath classPath) {
         String version = version(classPath);
-        if (!version.isEmpty() && !version.startsWith(versions) && !(this == PEKKO && isNewer(version))) {
+        if (!version.isEmpty() && !version.startsWith(versionPrefix) && !(this == PEKKO && isNewer(version))) {
             throw new LoadingException(title + " " + version + " in " + entry(classPath).path()
                     + " is not supported: use " + title + " " + supported);
         }

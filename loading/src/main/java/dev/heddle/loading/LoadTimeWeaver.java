@@ -19,8 +19,8 @@ import org.aspectj.weaver.tools.WeavingAdaptor;
 /**
  * AspectJ's weaver for one class path, without an agent, a cache or configuration files.
  *
- * <p>It extends the plain adaptor rather than AspectJ's {@code ClassLoaderWeavingAdaptor}, which defines classes
- * through {@code Unsafe}, of which new JDKs warn, and resolves types by loading them.
+ * <p>It extends the plain adaptor rather than AspectJ's {@code ClassLoaderWeavingAdaptor}, which resolves types by
+ * loading them, and defines classes through {@code Unsafe}, so that new JDKs print a warning.
  */
 final class LoadTimeWeaver extends WeavingAdaptor {
 
@@ -29,14 +29,14 @@ final class LoadTimeWeaver extends WeavingAdaptor {
     /**
      * @param aspects the aspects' class names
      * @param classBytes returns the unwoven bytes of a class by its name with slashes, or null
-     * @param generated defines the classes that weaving adds, by name with dots
+     * @param generated receives the classes that weaving adds, by name with dots
      */
     LoadTimeWeaver(List<String> aspects, Function<String, byte[]> classBytes, GeneratedClassHandler generated) {
         this.classBytes = classBytes;
         this.generatedClassHandler = generated;
         createMessageHandler();
         setMessageHandler(new ThrowingHandler());
-        bcelWorld = new World(getMessageHandler());
+        bcelWorld = new WeaverWorld(getMessageHandler());
         // Third-party classes mention missing types. Errors of the weaver are reported at any lint level.
         bcelWorld.getLint().loadDefaultProperties();
         bcelWorld.getLint().setAll("ignore");
@@ -49,7 +49,9 @@ final class LoadTimeWeaver extends WeavingAdaptor {
         enable();
     }
 
-    /** Returns the woven bytes, or null if the class did not change. A change does not imply advice. */
+    /**
+     * Returns the woven bytes, or null if the class did not change. A class may change even if no advice applies in it.
+     */
     synchronized byte[] weave(String className, byte[] bytes) {
         try {
             return weaveClass(className, bytes);
@@ -63,9 +65,9 @@ final class LoadTimeWeaver extends WeavingAdaptor {
      * The types that the weaver knows. They are held strongly, because dropping weakly referenced types loses join
      * points.
      */
-    private final class World extends BcelWorld {
+    private final class WeaverWorld extends BcelWorld {
 
-        World(IMessageHandler messages) {
+        WeaverWorld(IMessageHandler messages) {
             super(LoadTimeWeaver.class.getClassLoader(), messages, null);
         }
 

@@ -63,7 +63,10 @@ enum Origin {
         return className.startsWith("dev.heddle.") && isShared(className);
     }
 
-    /** Returns true if a class is never rewritten, because the parent loader defines it or it is Heddle's adapter. */
+    /**
+     * Returns true if a class is never rewritten, because the parent loader defines it or the class is part of Heddle's
+     * adapter.
+     */
     static boolean isShared(String className) {
         return startsWithAny(className, SHARED) || startsWithAny(className, LINKED_TO_LIBRARY);
     }

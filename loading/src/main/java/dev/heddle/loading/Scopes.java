@@ -35,7 +35,10 @@ final class Scopes {
                 : byName.computeIfAbsent(name, unknown -> of(classPath.find(name + ".class")));
     }
 
-    /** The application consists of all folders, and of the jars that use the actor library. */
+    /**
+     * Returns the scope of an entry's classes. The application consists of all folders, and of the jars that use the
+     * actor library.
+     */
     private Scope of(ClassPathEntry entry) {
         if (entry == null) {
             return Scope.RUNTIME;

@@ -44,7 +44,10 @@ final class TargetClassLoader extends ClassLoader {
                 "use " + library.title + " " + library.supported));
     }
 
-    /** A class is loaded in whichever execution first needs it, so loading must be no part of an execution. */
+    /**
+     * Loads a class outside of the simulation. A class is loaded in whichever execution first needs it, so loading must
+     * not be part of any execution.
+     */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         Object result = SimulatedJvm.outside(() -> {

@@ -30,7 +30,7 @@ final class TargetClasses {
     /** The checksums of Heddle's own jars and folders, which are computed once for each process. */
     private static final Map<Path, String> OWN_CHECKSUMS = new ConcurrentHashMap<>();
 
-    /** An entry of an archive that is no class. */
+    /** The name of the archive entry that records that the check of {@link #checkOnce} has passed. */
     private static final String CHECKED = "-checked";
 
     private final ClassPath classPath;

@@ -25,7 +25,7 @@ public final class TraceComparison {
     public record Difference(
             String execution, long line, List<String> context, String first, String second, List<String> suspects) {
         /**
-         * Returns a copy with what is known beyond the recordings.
+         * Returns a copy with facts that the recordings do not contain.
          *
          * @param error the error that ended the second recording, or null
          * @param cause the suspect that an experiment has confirmed, or null

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A short stall in simulated time: an actor and its tasks, or a thread, get no processor. It is no fault, because it
- * happens on every machine.
+ * A short stall in simulated time: an actor and its tasks, or a thread, get no processor. A stall does not count as a
+ * fault, because stalls happen on every machine.
  *
  * @param millis the length of the stall, in milliseconds
  */
 public record Hold(String owner, long millis) implements ExternalAction {
-    private static final int NANOS = 1_000_000;
+    private static final int NANOS_PER_MILLI = 1_000_000;
     /** More stalls could add up to a time that a correct program does not allow for. */
     private static final int MAX_PER_EXECUTION = 3;
 
@@ -37,7 +37,7 @@ public record Hold(String owner, long millis) implements ExternalAction {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            int longest = (int) (SimulatedTime.STALL_NANOS / NANOS);
+            int longest = (int) (SimulatedTime.STALL_NANOS / NANOS_PER_MILLI);
             return new Hold(world.ready().get(i).receiver().name(), rng.nextBetween(1, longest));
         }
     };
@@ -78,6 +78,6 @@ public record Hold(String owner, long millis) implements ExternalAction {
     @Override
     public void applyTo(World world) {
         Endpoint actor = world.port().endpoint(world.node(Event.nodeOf(owner)), owner);
-        world.time().hold(actor, world.nowNanos() + millis * NANOS);
+        world.time().hold(actor, world.nowNanos() + millis * NANOS_PER_MILLI);
     }
 }

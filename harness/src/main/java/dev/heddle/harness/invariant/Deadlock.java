@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Threads that will wait forever.
  *
- * @param nodes the names of their nodes
+ * @param nodes the names of the threads' nodes
  * @param kind a word for the kind of deadlock
  * @param description one line that tells who waits for whom, and where
  */

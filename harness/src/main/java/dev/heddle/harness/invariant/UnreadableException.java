@@ -33,7 +33,7 @@ public final class UnreadableException extends RuntimeException {
         return thrown;
     }
 
-    /** Names the class of the application's exception, not this one. */
+    /** Returns the message, which names the class of the application's exception instead of this class. */
     @Override
     public String toString() {
         return getMessage();

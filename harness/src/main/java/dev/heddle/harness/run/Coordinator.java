@@ -102,7 +102,10 @@ public final class Coordinator implements AutoCloseable {
             world.readiness().set(ready == null);
         }
 
-        /** Runs the execution. If the scenario fails in a step, a listener that records the log still gets the step. */
+        /**
+         * Runs the execution. If the scenario's code fails during a step, that step is still reported to a listener
+         * that records the log.
+         */
         void run() {
             try {
                 world.run(this::next);

@@ -23,7 +23,7 @@ public enum ExecutionEnd {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the predicate of a sentence about executions that ended for this reason. */
+    /** Returns the words that follow a number of executions, such as "had nothing left to do". */
     public String words() {
         return words;
     }

@@ -70,7 +70,10 @@ final class Monitors {
         return null;
     }
 
-    /** Returns the first violation that the monitors of events see after a step, or null. They read no state. */
+    /**
+     * Returns the first violation that the monitors of events see after a step, or null. These monitors read no state,
+     * so they can run while code is preempted.
+     */
     Violation afterEvents(int acted) {
         for (int i = 0; i < monitors.length; i++) {
             Violation violation = needsEveryStep[i] ? null : afterStep(i, acted, true);

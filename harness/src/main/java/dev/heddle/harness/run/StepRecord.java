@@ -33,7 +33,7 @@ public record StepRecord(
             log = List.copyOf(log);
         }
 
-        /** Returns the task that will continue the code of the step, or null if that was not preempted. */
+        /** Returns the task that will continue the code of the step, or null if the code was not preempted. */
         public Run resumption() {
             for (Handover created : sent) {
                 if (created instanceof Run run && run.resumesAt() != null) {

@@ -17,18 +17,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces identity hashes that an object's {@code toString} shows as bare numbers, as in {@code
- * SingleKillSwitch(1826771953)}. Only the objects can tell such a number from data, so the text is compared with the
- * hashes of the object and of the objects that it refers to.
+ * Replaces identity hashes that an object's {@code toString} shows as bare numbers, as in
+ * {@code SingleKillSwitch(1826771953)}. The text alone does not show if such a number is a hash or data, so each number
+ * is compared with the hashes of the object and of the objects that it refers to.
  */
 public final class BareHashes {
-    private static final int SHORTEST = 4;
+    private static final int MIN_DIGITS = 4;
 
     /** Matches a decimal or hexadecimal hash. {@link StableText} removes those that follow an at sign. */
     private static final Pattern CANDIDATE =
-            Pattern.compile("(?<![0-9A-Za-z@])[0-9a-f]{" + SHORTEST + ",10}(?![0-9A-Za-z])");
+            Pattern.compile("(?<![0-9A-Za-z@])[0-9a-f]{" + MIN_DIGITS + ",10}(?![0-9A-Za-z])");
 
-    /** The hash of every object with {@code -XX:hashCode=2}, so that an audit sees the same text in such a JVM. */
+    /**
+     * The text that replaces a hash. With {@code -XX:hashCode=2}, every object has this hash, so an audit sees the same
+     * text in such a JVM.
+     */
     private static final String REPLACEMENT = "1";
 
     private static final int MAX_OBJECTS = 200;
@@ -37,7 +40,7 @@ public final class BareHashes {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                    // The agent opens a package of the JDK, whose fields differ between versions.
+                    // Skip the JDK's classes. The agent opens java.lang, but its fields differ between versions.
                     .filter(declaring -> !declaring.getModule().isNamed())
                     .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
                     .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive())
@@ -50,7 +53,10 @@ public final class BareHashes {
 
     private BareHashes() {}
 
-    /** Sets the function that returns an object's identity hash without giving it one, or 0 if it has none. */
+    /**
+     * Sets the function that reads an object's identity hash. The function must not give the object a hash, and returns
+     * 0 if the object has none.
+     */
     public static void readBy(ToIntFunction<Object> function) {
         existingHash = function;
     }
@@ -71,10 +77,10 @@ public final class BareHashes {
     /** Returns true if a text has enough hexadecimal digits in a row. This is much faster than the pattern. */
     private static boolean hasHexRun(String text) {
         int run = 0;
-        for (int i = 0; i < text.length() && run < SHORTEST; i++) {
+        for (int i = 0; i < text.length() && run < MIN_DIGITS; i++) {
             run = HexFormat.isHexDigit(text.charAt(i)) ? run + 1 : 0;
         }
-        return run == SHORTEST;
+        return run == MIN_DIGITS;
     }
 
     /** Returns true for strings, numbers, actor references and other values of libraries, which show no hash. */
@@ -87,7 +93,7 @@ public final class BareHashes {
         List<Object> objects = new ArrayList<>(List.of(root));
         for (int i = 0; i < objects.size() && objects.size() < MAX_OBJECTS; i++) {
             for (Object next : references(objects.get(i))) {
-                // A set would give the objects hashes.
+                // Search the list, because adding the objects to a set would give them identity hashes.
                 if (!isValue(next) && objects.stream().noneMatch(known -> known == next)) {
                     objects.add(next);
                 }

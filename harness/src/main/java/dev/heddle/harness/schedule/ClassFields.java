@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The fields of a class as its author declared them, and what the compilers of Java and Scala made of them. Both the
- * text of messages and the text of clients' commands are based on this description.
+ * The fields of a class as its author declared them, recovered from the output of the Java and Scala compilers. Both
+ * the text of messages and the text of clients' commands are based on this description.
  */
 public final class ClassFields {
     private ClassFields() {}

@@ -115,7 +115,7 @@ final class ObjectType {
             try {
                 ownText = !contents.apply(object).generatedText().equals(object.toString());
             } catch (Throwable unreadable) {
-                // This object tells nothing about its class. Its parts are shown as far as they can be read.
+                // Decide with a later object of this class. Show this object's parts as far as they can be read.
                 StableText.passOn(unreadable);
                 return false;
             }

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The deadlines of the goals in one fair end. A goal meets its deadline if it holds at some moment before then at
- * which nothing is pending. All goals are checked again when the fair end is over.
+ * The deadlines of the goals in one fair end. A goal meets its deadline if it holds at some moment before the deadline
+ * while nothing is pending. All goals are checked again when the fair end is over.
  */
 final class Deadlines {
     private final List<Goal> goals;

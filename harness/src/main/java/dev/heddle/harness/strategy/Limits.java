@@ -17,7 +17,7 @@ public record Limits(long deliveries, long nanos) {
     /** The limits of a target that sets none. */
     public static final Limits DEFAULT = ofDeliveries(DEFAULT_DELIVERIES);
 
-    /** With a limit of time, deliveries are limited only to end an execution in which time hardly passes. */
+    /** The lowest limit of deliveries under a limit of time. It only ends executions in which time hardly passes. */
     private static final long SAFETY_DELIVERIES = 200_000;
     private static final long SAFETY_DELIVERIES_PER_MILLISECOND = 2;
 

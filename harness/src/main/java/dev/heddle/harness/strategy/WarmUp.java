@@ -10,15 +10,16 @@ import java.time.Duration;
  * Lets the system run without commands and faults until it is {@linkplain Readiness ready}, and then delegates to
  * another strategy.
  *
- * <p>Many systems need some time before they serve clients, and do not tell when that is. So some executions with a
- * limit of time wait for a random part of that time. Otherwise a few commands would all be sent in the first seconds.
+ * <p>Many systems need some time before they serve clients, and do not signal when they are ready. So some executions
+ * with a limit of time wait for a random part of that time. Otherwise, an execution that has only a few commands would
+ * send all of them in its first seconds.
  */
 public final class WarmUp implements Strategy {
     /** The limits within which a system must become ready. */
-    private static final Limits PATIENCE = Limits.ofTime(Duration.ofMinutes(10));
+    private static final Limits UNTIL_READY = Limits.ofTime(Duration.ofMinutes(10));
 
     /** The share of executions that wait for a random time. */
-    private static final double WAITING = 1.0 / 3;
+    private static final double WAITING_SHARE = 1.0 / 3;
 
     private final Strategy after;
     private final long waitNanos;
@@ -30,7 +31,7 @@ public final class WarmUp implements Strategy {
      */
     public WarmUp(Strategy after, Rng rng, long longestNanos) {
         this.after = after;
-        waitNanos = rng.chance(WAITING) ? (long) (rng.nextDouble() * longestNanos) : 0;
+        waitNanos = rng.chance(WAITING_SHARE) ? (long) (rng.nextDouble() * longestNanos) : 0;
     }
 
     @Override
@@ -44,8 +45,8 @@ public final class WarmUp implements Strategy {
             over = leftNanos <= 0 || world.time().nextNanos() - world.nowNanos() > leftNanos;
             return over ? after.choose(world) : next(world);
         }
-        boolean hopeless = world.deliveries() >= PATIENCE.deliveries()
-                || world.nowNanos() - World.EPOCH_NANOS >= PATIENCE.nanos();
+        boolean hopeless = world.deliveries() >= UNTIL_READY.deliveries()
+                || world.nowNanos() - World.EPOCH_NANOS >= UNTIL_READY.nanos();
         return hopeless ? null : next(world);
     }
 

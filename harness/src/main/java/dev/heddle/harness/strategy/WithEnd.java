@@ -25,7 +25,8 @@ public final class WithEnd implements Strategy {
     }
 
     /**
-     * Ends an execution at its limits or, with probability {@code share}, begins a fair end at a random point before.
+     * Ends an execution at its limits or, with probability {@code share}, begins a fair end at a random point before
+     * the limits.
      *
      * @param rng a separate generator, so that the strategy's choices are unaffected
      * @param settleMillis the length of the fair end; 0 for none

@@ -7,8 +7,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Arrival of a message, or of the message of an expired timer, in a mailbox. The actor handles it in a later step,
- * which is a {@link Deliver} or {@link Fire} of the same message or timer. Without such an event, it arrives and is
- * handled in one step.
+ * which is a {@link Deliver} or {@link Fire} of the same message or timer. Without an {@code Arrive} event, the message
+ * arrives and is handled in one step.
  */
 public record Arrive(Handover handover) implements ReplayableEvent {
     public static final Verb OF_MESSAGE =

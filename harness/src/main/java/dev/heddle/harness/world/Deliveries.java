@@ -6,8 +6,8 @@ import dev.heddle.harness.disk.PowerLoss;
  * Runs messages, timers and tasks on their nodes.
  *
  * <p>A message from another node, or a timer, takes two stages. First it arrives: the adapter puts it into a mailbox.
- * Once it is {@linkplain Port#ready ready} there, it has its turn, and the actor handles it. Both stages are one step
- * if nothing could happen between them. A message within a node, or a task, has only the second stage.
+ * Later, when it is {@linkplain Port#ready ready} and has its turn, the actor handles it. Both stages are one step if
+ * nothing could happen between them. A message within a node, or a task, has only the second stage.
  */
 final class Deliveries {
     private final PendingEvents pendingEvents;
@@ -31,7 +31,7 @@ final class Deliveries {
         }
         long step = history.steps();
         arrive(pending);
-        // If the code has waited meanwhile, other steps have happened.
+        // Stop if the arrival has waited, so that other steps have happened, or has queued nothing.
         if (step != history.steps() || !pending.isQueued()) {
             return;
         }
@@ -71,7 +71,11 @@ final class Deliveries {
         context.advanceTo(SimulatedTime.dueNanos(pending));
     }
 
-    /** @param turn null for the arrival */
+    /**
+     * Runs one stage.
+     *
+     * @param turn the code that handles the message, timer or task, or null to run its arrival
+     */
     private void run(Pending pending, Runnable turn) {
         if (!pending.delivered && pending.isRecorded()) {
             pending.delivered = true;

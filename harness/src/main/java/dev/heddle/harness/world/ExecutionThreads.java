@@ -31,8 +31,8 @@ public final class ExecutionThreads {
         /**
          * Ends {@link #block}, or starts a new thread.
          *
-         * @param giveTurn allows the thread to go on. It may do so at once, so nothing that it changes may be read
-         *     afterwards.
+         * @param giveTurn allows the thread to go on. The thread may run at once, so after this call the caller must
+         *     not read anything that the thread changes.
          */
         default void unblock(Runnable giveTurn) {
             boolean isNew = thread().getState() == Thread.State.NEW;
@@ -65,7 +65,7 @@ public final class ExecutionThreads {
      * @param nextStep checks the state after the last step, and takes the next step; returns false if the execution is
      *     over
      * @param abandonAll ends all code that still waits, by {@link #visit}
-     * @param around runs the loop on each thread
+     * @param around wraps the loop on each thread that runs it
      */
     void run(BooleanSupplier nextStep, Runnable abandonAll, Consumer<Runnable> around) {
         step = nextStep;

@@ -38,7 +38,10 @@ public final class History {
         return steps;
     }
 
-    /** Returns the action of the current step, as it has turned out. */
+    /**
+     * Returns the action of the current step, or its {@link Arrive.Arrival} if the message or timer has only reached a
+     * mailbox.
+     */
     public Action current() {
         return current;
     }

@@ -41,7 +41,7 @@ public enum Match {
         return message != null && message.exposed() ? message : null;
     }
 
-    /** Returns the better of two matches, each of which may be null. */
+    /** Returns the older of two matches, unless it is null or the newer match has the given occurrence. */
     Pending first(Pending older, Pending newer, int occurrence) {
         return older == null || newer != null && newer.occurrence() == occurrence ? newer : older;
     }

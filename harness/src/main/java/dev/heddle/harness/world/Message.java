@@ -24,7 +24,7 @@ public abstract non-sealed class Message extends Pending {
         return receiver();
     }
 
-    /** Returns the channel on which the message is pending, or null unless it is in the network. */
+    /** Returns the channel on which the message is pending, or null if the message is not in the network. */
     public final Channel channel() {
         return channel;
     }

@@ -20,7 +20,7 @@ public final class Node {
     boolean wasPaused;
     /** The additional time of the next call to a database or service. */
     long slowCallNanos;
-    /** The period in which some work on the node has been waiting for a thread without a break. */
+    /** The start and the end of the period in which, without a break, some work has waited for a thread. */
     long busySinceNanos;
     long busyUntilNanos;
     private long skewNanos;

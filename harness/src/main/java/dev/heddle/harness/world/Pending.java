@@ -25,28 +25,28 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     long dueNanos;
     /** The message, timer or task whose code created this one, or null. */
     Pending cause;
-    /** The incarnation of the receiver's node in which it waits in a mailbox or for a thread, or 0. */
+    /** The incarnation of the receiver's node in which this event is queued, or 0 if it is not queued. */
     int queuedIn;
-    /** The code that handles it, or null unless it is {@linkplain Port#ready ready}. */
+    /** The code that handles this event, or null unless the event is {@linkplain Port#ready ready}. */
     Runnable turn;
-    /** True once it has been counted as a delivery. */
+    /** True once this event has been counted as a delivery. */
     boolean delivered;
 
     Pending(Endpoint receiver) {
         this.receiver = receiver;
     }
 
-    /** Returns the actor or thread that it is delivered to. */
+    /** Returns the actor or thread that this message, timer or task is delivered to. */
     public final Endpoint receiver() {
         return receiver;
     }
 
-    /** Returns true while it waits inside its node: in a mailbox, or for a thread. */
+    /** Returns true while this message, timer or task waits inside its node: in a mailbox, or for a thread. */
     public final boolean isQueued() {
         return queuedIn != 0 && queuedIn == receiver.node().incarnation() && receiver.node().up();
     }
 
-    /** Returns true if the code that handled {@code other} has created it, directly or through others. */
+    /** Returns true if the code that handled {@code other} has created this event, directly or through other events. */
     public final boolean isCausedBy(Pending other) {
         Pending earlier = cause;
         while (earlier != null && earlier != other) {
@@ -55,7 +55,10 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return earlier != null;
     }
 
-    /** Returns true for the bookkeeping of a library, which is no delivery and is left out of explanations. */
+    /**
+     * Returns true for the bookkeeping of a library, which is left out of explanations, and counts as only a fraction
+     * of a delivery.
+     */
     public boolean isInternal() {
         return false;
     }
@@ -71,8 +74,8 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     }
 
     /**
-     * Lets it arrive at its node, on the calling thread: runs its code, or {@linkplain Port#queue queues} it in a
-     * mailbox.
+     * Lets this message, timer or task arrive at its node, on the calling thread: runs its code, or
+     * {@linkplain Port#queue queues} it in a mailbox.
      */
     protected abstract void perform();
 
@@ -113,7 +116,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return whole.substring(0, end);
     }
 
-    /** Returns true if it is part of the execution's history. */
+    /** Returns true if this message, timer or task is part of the execution's history. */
     final boolean isRecorded() {
         return counter != null;
     }

@@ -84,7 +84,7 @@ public final class Port {
     /**
      * Reports that a message, timer or task can be handled next: it is the first of its mailbox, and a thread is free.
      *
-     * @param turn handles it, when the engine chooses it
+     * @param turn the code that handles the message, timer or task when the engine chooses it
      */
     public void ready(Pending pending, Runnable turn) {
         if (pending.receiver().node().up()) {
@@ -107,7 +107,10 @@ public final class Port {
         return context.handled();
     }
 
-    /** Reports that suspended code goes on. It is the cause of everything that is created in this step. */
+    /**
+     * Reports that suspended code goes on. The event that the code handles is the cause of everything that is created
+     * in this step.
+     */
     public void continues(Endpoint owner, Pending handled) {
         context.begin(owner, handled);
     }

@@ -46,7 +46,9 @@ public record Preempt(String owner, String place, int occurrence) implements Ext
         return true;
     }
 
-    /** Returns earlier occurrences, which make the steps that only pass the place unnecessary. */
+    /**
+     * Returns preemptions at earlier occurrences. With these, a schedule needs fewer steps that only pass the place.
+     */
     @Override
     public List<Event> milderForms() {
         return IntStream.of(occurrence - 1, occurrence / 2, 1).distinct()

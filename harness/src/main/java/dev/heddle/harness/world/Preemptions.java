@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
  * Decides at which places running code is preempted.
  *
  * <p>A replay is told in advance, by {@link Preempt} events. A search cannot know which places the next step will
- * reach. It decides when the code is there, and inserts the event into the history before the current step.
+ * reach. So the search decides only when the code reaches a place, and then inserts the event into the history before
+ * the current step.
  */
 public final class Preemptions {
     /** The share of a search's executions that have preemptions. */
@@ -20,8 +21,10 @@ public final class Preemptions {
     private static final int MAX_PER_EXECUTION = 4;
     /** Each execution draws the probability of a preemption at an operation on shared memory from this range. */
     private static final LogUniform CHANCE = new LogUniform(0.002, 0.5);
-    /** The factor for memory that only one actor, task or thread has touched so far. */
-    private static final double UNSHARED = 0.1;
+    /**
+     * The factor by which that probability is lower for memory that only one actor, task or thread has touched so far.
+     */
+    private static final double UNSHARED_FACTOR = 0.1;
 
     private final World world;
     private final List<Planned> planned = new ArrayList<>();
@@ -37,11 +40,11 @@ public final class Preemptions {
 
     private static final class Planned {
         final Preempt event;
-        int ahead;
+        int occurrencesLeft;
 
         Planned(Preempt event) {
             this.event = event;
-            ahead = event.occurrence();
+            occurrencesLeft = event.occurrence();
         }
     }
 
@@ -65,7 +68,10 @@ public final class Preemptions {
         planned.add(new Planned(event));
     }
 
-    /** Called before a step. A schedule has room for a preemption only before a plain delivery. */
+    /**
+     * Called before a step. A search may preempt only a plain delivery outside the fair end, because a schedule can
+     * list a preemption only there.
+     */
     void nextStep(Action action) {
         if (!reached.isEmpty()) {
             reached.clear();
@@ -91,7 +97,7 @@ public final class Preemptions {
             return false;
         }
         int occurrence = reached.merge(new Place(owner, place), 1, Integer::sum);
-        if (!rng.chance(shared ? chance : chance * UNSHARED) || !world.model().hasWorkSoon()) {
+        if (!rng.chance(shared ? chance : chance * UNSHARED_FACTOR) || !world.model().hasWorkSoon()) {
             return false;
         }
         Preempt preempt = new Preempt(owner.name(), place, occurrence);
@@ -108,7 +114,8 @@ public final class Preemptions {
         boolean due = false;
         for (int i = planned.size() - 1; i >= 0; i--) {
             Planned next = planned.get(i);
-            if (next.event.place().equals(place) && next.event.owner().equals(owner.name()) && --next.ahead == 0) {
+            if (next.event.place().equals(place) && next.event.owner().equals(owner.name())
+                    && --next.occurrencesLeft == 0) {
                 planned.remove(i);
                 due = true;
             }

@@ -1,6 +1,9 @@
 package dev.heddle.harness.world;
 
-/** The task that continues {@linkplain Preempt preempted} code. Its code is given to {@link Port#ready}. */
+/**
+ * The task that continues {@linkplain Preempt preempted} code. The task only names the step; the code of the step is
+ * passed to {@link Port#ready}.
+ */
 public final class Resumption extends Task {
     /** The beginning of the task's text, which is followed by the place. */
     static final String PREFIX = "resume at ";

@@ -16,11 +16,12 @@ import java.util.function.Predicate;
  * <p>An ordinary latency is a hash of the seed, the link and the time of sending. So it stays the same if something
  * unrelated is removed from the execution.
  *
- * <p>Within a node, the latency is the wait for a thread. Each actor has its own order of magnitude in each execution,
- * so that one actor can fall far behind another, like a thread of low priority in PCT (Burckhardt et al., ASPLOS 2010).
+ * <p>Within a node, the latency is the wait for a thread. In each execution, each actor's waits have their own order of
+ * magnitude, so that one actor can fall far behind another, like a thread of low priority in PCT (Burckhardt et al.,
+ * ASPLOS 2010).
  */
 public final class SimulatedTime extends TimeModel {
-    private static final int NANOS = 1000;
+    private static final int NANOS_PER_MICRO = 1000;
     private static final long LARGEST_UNIT = 10_000_000_000L;
     /** The latencies of a database or service, in microseconds; each execution draws a narrower range. */
     private static final Latency TO_SERVICE = new Latency(1, 20_000, 0);
@@ -188,7 +189,7 @@ public final class SimulatedTime extends TimeModel {
             node.pausedUntilNanos = 0;
             node.slowCallNanos = 0;
         }
-        network.dueBy(context.nowNanos() + between.mostMicros() * NANOS);
+        network.dueBy(context.nowNanos() + between.mostMicros() * NANOS_PER_MICRO);
         for (Link link : links) {
             if (link != null) {
                 link.delayNanos = 0;
@@ -209,7 +210,7 @@ public final class SimulatedTime extends TimeModel {
         long nanos = latency(link, bits) + link.delayNanos;
         link.delayNanos = 0;
         boolean lost = between.loss() > 0 && !lossless && message.exposed() && unit(Mix64.mix(bits)) < between.loss();
-        message.dueNanos = context.nowNanos() + nanos + (lost ? Latency.RETRANSMISSION_MICROS * NANOS : 0);
+        message.dueNanos = context.nowNanos() + nanos + (lost ? Latency.RETRANSMISSION_MICROS * NANOS_PER_MICRO : 0);
         return !lost || network.keepsOrder();
     }
 
@@ -241,7 +242,7 @@ public final class SimulatedTime extends TimeModel {
         long priority = Mix64.mix(seed, pending.receiver().name().hashCode() + (pending instanceof Task ? 1 : 0));
         double typical = slowestMicros / (1 << (priority >>> 1) % OCTAVES);
         double unit = unit(draw(link));
-        return (long) Math.ceil(typical * (0.25 + 2 * unit * unit)) * NANOS;
+        return (long) Math.ceil(typical * (0.25 + 2 * unit * unit)) * NANOS_PER_MICRO;
     }
 
     /** Returns true if nothing else is due on the node of a ready message or timer before its turn. */
@@ -277,7 +278,7 @@ public final class SimulatedTime extends TimeModel {
     /** Sets the time at which a timer fires: at least a microsecond from now, so that time goes on. */
     @Override
     void arm(Timer timer) {
-        timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS);
+        timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS_PER_MICRO);
         if (!timer.isExact()) {
             timer.dueNanos += waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
         }
@@ -313,7 +314,7 @@ public final class SimulatedTime extends TimeModel {
     /** Returns a latency in nanoseconds, rounded up to whole microseconds. High latencies are rare. */
     private static long latency(Link link, long bits) {
         double unit = unit(bits);
-        return (long) Math.ceil(link.least + link.range * unit * unit * unit) * NANOS;
+        return (long) Math.ceil(link.least + link.range * unit * unit * unit) * NANOS_PER_MICRO;
     }
 
     private static double unit(long bits) {

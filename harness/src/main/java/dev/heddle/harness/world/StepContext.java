@@ -10,7 +10,10 @@ final class StepContext {
      */
     private static final long END_NANOS = 7_258_118_400_000_000_000L;
 
-    /** Internal steps count a little, so that a limit of deliveries also ends an endless series of them. */
+    /**
+     * The number of internal steps that count as one delivery, so that a limit of deliveries also ends an endless
+     * series of internal steps.
+     */
     private static final int INTERNAL_STEPS_PER_DELIVERY = 15;
 
     private final boolean simulated;

@@ -2,7 +2,7 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.schedule.Event;
 
-/** Work within a node that is no message: the body of a future, the start of an actor, a thread that continues. */
+/** Work within a node that is not a message: the body of a future, the start of an actor, a thread that continues. */
 public abstract non-sealed class Task extends Pending {
     protected Task(Endpoint owner) {
         super(owner);

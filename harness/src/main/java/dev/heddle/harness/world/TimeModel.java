@@ -23,7 +23,9 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Returns true if the time of an event of a schedule has passed. */
     public abstract boolean isLate(Event event);
 
-    /** Returns the next step of a fair rule, or null if there is none or an armed timer has to fire. */
+    /**
+     * Returns the next step in a fair order, or null if nothing is pending or the next step is to fire an armed timer.
+     */
     abstract Action oldest();
 
     /** Returns the timer that is due first, or null. Called only if there is no {@link #oldest} step. */
@@ -35,7 +37,10 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Returns true if something else could run while the running code is preempted. */
     abstract boolean hasWorkSoon();
 
-    /** Returns an action as an intervention in the range {@code [from, end)}, or null if it has no time there. */
+    /**
+     * Returns an action with a time in the range {@code [from, end)}, or null if the range is empty. Asynchronous time
+     * returns the action unchanged, because its schedules have no times.
+     */
     abstract Action between(long from, long end, Action action);
 
     /** Begins an execution. */

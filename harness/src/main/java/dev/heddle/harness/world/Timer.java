@@ -24,8 +24,9 @@ public abstract non-sealed class Timer extends Pending {
     }
 
     /**
-     * Returns true if it can change the outcome that the timer expires now and is handled later: another message can
-     * reach the actor in between, and the timer's message {@linkplain #outlivesCancelling() survives cancellation}.
+     * Returns true if the outcome can change when the timer expires now and is handled later. That is the case if
+     * another message can reach the actor in between, and the timer's message {@linkplain #outlivesCancelling()
+     * survives cancellation}.
      */
     public final boolean mayExpire(World world) {
         boolean busy = false;

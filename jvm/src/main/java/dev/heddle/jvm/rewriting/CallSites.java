@@ -24,7 +24,7 @@ final class CallSites implements Opcodes {
     private final Set<String> matched = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param classes null in the JDK
+     * @param classes the classes under test, or null to rewrite the JDK
      * @param calls returns the instruction that calls a handler
      */
     CallSites(Handlers handlers, Classes classes, Function<Method, MethodInsnNode> calls) {
@@ -72,7 +72,8 @@ final class CallSites implements Opcodes {
                     call, copies == 0 ? handle : Code.withCopies(method, values, copies, handle));
         }
         Interception instead = find(Interception.Kind.CALL, call.owner, call.name, values);
-        // The handlers make the original calls, which may be implemented by calling each other.
+        // In the JDK, one overload of a method may call another. That call is kept, because a handler that makes the
+        // original call would otherwise be called again.
         if (instead != null && !(classes == null && call.owner.equals(type.name) && method.name.equals(call.name))) {
             method.instructions.set(call, calls.apply(instead.handler()));
         }
@@ -100,14 +101,14 @@ final class CallSites implements Opcodes {
         Intercept.Callers others = classes == null ? Intercept.Callers.CODE_UNDER_TEST : Intercept.Callers.JDK;
         for (Interception one : handlers.named(name)) {
             if (one.kind() == kind && one.callers() != others && one.accepts(values) && inherits(owner, one.owner())) {
-                matches(one);
+                recordMatch(one);
                 return one;
             }
         }
         return null;
     }
 
-    void matches(Interception interception) {
+    void recordMatch(Interception interception) {
         if (interception.required() != null) {
             matched.add(interception.required());
         }

@@ -104,8 +104,8 @@ public final class ClassRewriter implements Opcodes {
     }
 
     private void rewrite(ClassNode type, MethodNode method, Scope scope, Detail detail) {
-        boolean own = scope.compareTo(Scope.LIBRARY) >= 0;
-        if (own) {
+        boolean applicationOrLibrary = scope.compareTo(Scope.LIBRARY) >= 0;
+        if (applicationOrLibrary) {
             skipHandlersAfterCrash(method);
         }
         if ((method.access & ACC_SYNCHRONIZED) != 0) {
@@ -114,7 +114,7 @@ public final class ClassRewriter implements Opcodes {
         if (scope == Scope.APPLICATION && detail == Detail.FULL) {
             points.markPreemptions(type, method);
         }
-        if (own && detail == Detail.FULL) {
+        if (applicationOrLibrary && detail == Detail.FULL) {
             points.markPolls(method);
         }
         statics.guardAccesses(method, detail == Detail.GUARDS_AT_ENTRY);

@@ -57,7 +57,11 @@ public final class Classes {
         }
     }
 
-    /** Returns the field that an instruction refers to, or null unless a class of a library or application has it. */
+    /**
+     * Returns the field that an instruction refers to, or null if its class is missing or has {@link Scope}
+     * {@code JDK}, {@code RUNTIME} or {@code FRAMEWORK}. The classes that {@link StaticFields#isListed} accepts count
+     * as libraries.
+     */
     Declared field(FieldInsnNode instruction) {
         String name = instruction.owner;
         while (name != null && (scope(name).compareTo(Scope.LIBRARY) >= 0 || StaticFields.isListed(name))) {

@@ -85,7 +85,7 @@ final class Code implements Opcodes {
 
     /**
      * Returns instructions that leave the values on top of the stack unchanged, and run {@code use} with copies of the
-     * first of them.
+     * first {@code copies} of these values.
      */
     static InsnList withCopies(MethodNode method, List<Type> values, int copies, InsnList use) {
         InsnList list = new InsnList();

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** The methods that rewritten code calls. */
 public final class Handlers {
-    /** The methods that rewritten code calls without an {@link Intercept} annotation, by their names. */
+    /** The handlers that have no {@link Intercept} annotation, and are found by their names. */
     enum Fixed {
         IS_SIMULATED("isSimulated"),
         ENTER_MONITOR("enterMonitor"),

@@ -4,8 +4,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Annotations that make a public static method intercept a member of the JDK. This is the only description of an
- * interception.
+ * Annotations that make a public static method intercept a member of the JDK. An interception needs no other
+ * declaration.
  *
  * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between JDKs, the names are separated
  * by {@code |}. A name that ends with {@code ?} does not exist in every JDK. The intercepting method takes the

@@ -79,7 +79,7 @@ record Interception(
         return fits;
     }
 
-    /** Returns true for the member's class. A call may name one of its subclasses. */
+    /** Returns true if a parameter has the member's class. It then also accepts a receiver of a subclass. */
     private boolean isReceiver(Class<?> parameter) {
         return Type.getInternalName(parameter).equals(owner);
     }

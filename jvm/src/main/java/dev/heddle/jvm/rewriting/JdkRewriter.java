@@ -29,7 +29,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks");
     /** The package of the classes that run tasks. */
     private static final String TASKS = "java/util/concurrent/";
-    /** More classes in which they are intercepted, with their nested classes. These read clocks or hash objects. */
+    /**
+     * Further classes in which calls and locks are intercepted, including their nested classes. They read clocks or
+     * hash objects.
+     */
     private static final Set<String> CALLERS = Set.of(
             "java/lang/Enum", "java/lang/Object", "java/lang/Thread", "java/time/Clock", "java/util/AbstractList",
             "java/util/AbstractMap", "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays",
@@ -131,7 +134,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         try {
             return name != null && isRewritten(loader, name) ? rewrite(bytes) : null;
         } catch (RuntimeException | Error e) {
-            // The JVM would ignore it.
+            // Record the exception, because the JVM ignores the exceptions of a transformer.
             failure = e;
             return null;
         }
@@ -141,7 +144,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         ClassNode type = Code.read(bytes, 0);
         boolean caller = isCaller(type.name);
         for (MethodNode method : type.methods) {
-            // An initializer runs once, so it must not keep anything that belongs to one process.
+            // Initializers are not rewritten: they run once, so they must not keep a value of one process.
             if (method.instructions.size() > 0 && !method.name.equals("<clinit>")) {
                 if (caller) {
                     callSites.rewrite(type, method);
@@ -193,12 +196,12 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                     code.insert(new JumpInsnNode(IFEQ, original));
                     code.insert(call(one.guard(), values));
                     code.add(Code.cast(one.handler(), result));
-                    // The original body may begin with a frame of its own, which needs another offset.
+                    // The original body may begin with a frame of its own. The NOP keeps the two frames apart.
                     code.add(Code.of(new InsnNode(result.getOpcode(IRETURN)), original,
                             new FrameNode(F_SAME, 0, null, 0, null), new InsnNode(NOP)));
                 }
                 method.instructions.insert(code);
-                callSites.matches(one);
+                callSites.recordMatch(one);
                 return;
             }
         }

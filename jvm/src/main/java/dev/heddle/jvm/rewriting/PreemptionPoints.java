@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.MethodNode;
 final class PreemptionPoints implements Opcodes {
     private static final List<String> CONCURRENT =
             List.of("java/util/concurrent/", "scala/concurrent/", "scala/collection/concurrent/");
-    /** Classes in these packages that only describe a time. */
+    /** The classes within {@link #CONCURRENT} that only describe a time, and so are not concurrent. */
     private static final List<String> VALUES = List.of("java/util/concurrent/TimeUnit", "scala/concurrent/duration/");
     private static final Pattern COLLECTION = Pattern.compile(
             "java/util/\\w*(Map|Set|List|Queue|Deque|Collection)|scala/collection/mutable/.*");

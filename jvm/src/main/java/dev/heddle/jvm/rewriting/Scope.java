@@ -6,7 +6,10 @@ public enum Scope {
     JDK,
     /** The runtime of a language, or a tool. It is initialized once, and all processes share its static fields. */
     RUNTIME,
-    /** The actor library. It is treated like a runtime, but the application can be preempted before it calls it. */
+    /**
+     * The actor library. It is treated like a runtime, but the application can be preempted before each call to the
+     * library.
+     */
     FRAMEWORK,
     /** A library of the application. Each process has its own static fields, and no code runs after a crash. */
     LIBRARY,

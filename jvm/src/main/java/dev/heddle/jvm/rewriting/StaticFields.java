@@ -48,7 +48,10 @@ public final class StaticFields implements Opcodes {
         use = handlers.get(Handlers.Fixed.USE_STATICS);
     }
 
-    /** Returns true for a class of a runtime whose static state must not be shared all the same. */
+    /**
+     * Returns true for a class of a runtime whose static fields belong to a process, unlike those of the rest of the
+     * runtime.
+     */
     static boolean isListed(String name) {
         return name.equals("scala/util/Random$");
     }
@@ -76,7 +79,8 @@ public final class StaticFields implements Opcodes {
     }
 
     /**
-     * Precedes each access to a static field that belongs to a process.
+     * Inserts a guard before each access to a static field that belongs to a process. The guard loads the values of the
+     * running process.
      *
      * @param atEntry true to guard each class only once, at the beginning, which is enough unless the method waits
      */

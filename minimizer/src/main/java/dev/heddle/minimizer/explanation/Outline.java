@@ -20,15 +20,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Tells the steps of an execution that a reader needs from those that explanations and diagrams leave out. Steps are
- * given by their index, from 0.
+ * The division of an execution's steps into those that a reader needs and those that explanations and diagrams leave
+ * out. Steps are identified by their index, from 0.
  *
  * <p>A <em>minor</em> step is left out silently. A <em>quiet period</em> is a long run of automatic steps that change
  * no state, and is summed up in one line.
  */
 public final class Outline {
     /** The shortest quiet period, in steps that are not minor. */
-    private static final int QUIET = 10;
+    private static final int MIN_QUIET_STEPS = 10;
     /** The number of steps cut from the end of a quiet period, because they may explain the next change. */
     private static final int BEFORE_CHANGE = 3;
     /** The number of causes of the last step that are never part of a quiet period. */
@@ -38,7 +38,7 @@ public final class Outline {
     private final Map<Event, Message> messages = new HashMap<>();
     /** The last step that concerns each message, timer and task. */
     private final Map<Event, Integer> lastStepOf = new HashMap<>();
-    /** The actors of libraries, which are known by the internal messages that they get. */
+    /** The actors of libraries, which are recognized by the internal messages that they receive. */
     private final Set<String> libraryActors = new HashSet<>();
     private final BitSet minor = new BitSet();
     private final BitSet quiet = new BitSet();
@@ -130,7 +130,10 @@ public final class Outline {
         preemptions.set(end);
     }
 
-    /** An arrival counts if the schedule lists it, or if nothing else tells of its message. */
+    /**
+     * Returns true if a step is minor unless it has an effect. The arrival of an application's message is not minor if
+     * the schedule lists it, or if no later step handles the message.
+     */
     private boolean isMinorKind(int step) {
         Event event = steps.get(step).event();
         if (event instanceof Arrive arrive) {
@@ -160,7 +163,7 @@ public final class Outline {
         int from = 0;
         for (int i = 0; i <= shown.length; i++) {
             if (i == shown.length || needed.get(shown[i]) || !isRoutine(steps.get(shown[i]))) {
-                if (i - from >= QUIET) {
+                if (i - from >= MIN_QUIET_STEPS) {
                     quiet.set(shown[from], shown[i - BEFORE_CHANGE]);
                 }
                 from = i + 1;

@@ -35,7 +35,7 @@ final class Retime implements Mutation {
             Event event = At.plain(timed);
             long gap = timed.atNanos() - before;
             before = timed.atNanos();
-            // Faults are rarely filler.
+            // Remove a fault less often than a command, because faults rarely only fill time.
             if (!event.last() && rng.chance(event.faultFree() ? share : share / current.events().size())) {
                 continue;
             }
