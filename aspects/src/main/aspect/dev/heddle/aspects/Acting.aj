@@ -39,7 +39,10 @@ public aspect Acting {
         ActorAdvice.leaves(cell);
     }
 
-    /** Runs inside the code that supervision covers, unlike the advice on {@code invoke}. */
+    /**
+     * Lets the engine inject an exception. Supervision handles an exception thrown here, but would not handle one from
+     * the advice on {@code invoke}.
+     */
     @Advises(value = "akka.actor.ActorCell", method = "receiveMessage")
     before(ActorCell cell) : execution(void ActorCell.receiveMessage(Object)) && this(cell) {
         ActorAdvice.receives(cell);

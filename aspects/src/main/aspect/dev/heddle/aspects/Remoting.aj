@@ -7,7 +7,10 @@ import scala.Option;
 
 /** Advice that replaces the transport between the nodes of a cluster. Akka Remote may be missing on the class path. */
 public aspect Remoting {
-    /** Returns null, because the result must have the constructor's type; see {@code transport()}. */
+    /**
+     * Creates the simulated transport instead of Akka's. The advice cannot return it, because the result must have the
+     * constructor's type. So it returns null, and the advice on {@code transport()} supplies the transport.
+     */
     @Advises(value = "akka.remote.RemoteActorRefProvider", method = "init")
     Object around(Object system, Object provider) :
             (call(akka.remote.artery..*Transport.new(..)) || call(akka.remote.Remoting.new(..)))

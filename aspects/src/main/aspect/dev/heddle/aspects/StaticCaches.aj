@@ -13,7 +13,7 @@ public aspect StaticCaches {
         return GlobalContext.INSTANCE;
     }
 
-    /** In Scala 2.12, this method does not call the one above each time. */
+    /** In Scala 2.12, {@code Implicits.global} caches its result, so it needs its own advice. */
     @Advises(value = "scala.concurrent.ExecutionContext$Implicits$", method = "global")
     Object around() : execution(* scala.concurrent.ExecutionContext*..*.global()) {
         return GlobalContext.INSTANCE;

@@ -42,7 +42,7 @@ public aspect Systems {
         return Manifests.open(manifest);
     }
 
-    /** Coordinated shutdown calls {@code finalTerminate}. */
+    /** Also advises {@code finalTerminate}, because coordinated shutdown calls it directly. */
     @Advises(value = "akka.actor.ActorSystemImpl", method = {"terminate", "finalTerminate"})
     before() : execution(* ActorSystemImpl.terminate()) || execution(* ActorSystemImpl.finalTerminate()) {
         SharedAdvice.terminatesSystem();

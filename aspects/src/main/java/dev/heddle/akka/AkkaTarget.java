@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** A target of the engine that consists of Akka actors. */
 final class AkkaTarget implements Target {
-    /** Switches off everything in an actor system except the actors: threads, loggers and shutdown hooks. */
+    /** The settings that switch off an actor system's loggers and shutdown hooks, and keep it from ending the JVM. */
     private static final String QUIET = """
             akka {
               # Heddle records the lines of this logger and starts no other.

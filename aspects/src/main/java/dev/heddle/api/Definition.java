@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 /** The settings that a {@link Scenario} collects, and that Heddle's adapter reads. */
 public final class Definition {
     private static final int DEFAULT_CLIENTS = 2;
-    /** The default length of a cluster's executions. Heartbeats and idle timers would use up a limit of deliveries. */
+    /**
+     * The default length of a cluster's executions. It is a time, because heartbeats and idle timers would use up a
+     * limit on deliveries.
+     */
     static final Limits CLUSTER_LIMITS = Limits.ofTime(Duration.ofSeconds(90));
 
     /** The approximate time in which a cluster with default settings removes a crashed node. */
@@ -150,7 +153,7 @@ public final class Definition {
                 .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** Refuses a length that a fair end cannot have. */
+    /** Throws if the length of a fair end is negative or too long. */
     static void checkFairEnd(String name, Duration length) {
         if (length.isNegative() || length.toMillis() > Integer.MAX_VALUE) {
             throw new IllegalArgumentException(name + " must lie between 0 and 2^31 ms, was " + length);

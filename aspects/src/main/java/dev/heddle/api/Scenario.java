@@ -99,7 +99,7 @@ public final class Scenario extends ScenarioProperties {
     /** Creates a scenario of a cluster whose nodes start differently, for example with different roles. */
     public static Scenario processes(int size, ApplicationMain.OfNode main) {
         Scenario scenario = new Scenario(size, (definition, node) -> {
-            Scenario.<RuntimeException>runUnchecked(main, node);
+            Scenario.<RuntimeException>runAndRethrow(main, node);
             return null;
         });
         scenario.definition.commandsGoToGuardian = true;
@@ -108,7 +108,7 @@ public final class Scenario extends ScenarioProperties {
 
     /** Runs a main method, and passes on its exceptions as they are. */
     @SuppressWarnings("unchecked")
-    private static <E extends Exception> void runUnchecked(ApplicationMain.OfNode main, int node) throws E {
+    private static <E extends Exception> void runAndRethrow(ApplicationMain.OfNode main, int node) throws E {
         try {
             main.run(node);
         } catch (Exception e) {

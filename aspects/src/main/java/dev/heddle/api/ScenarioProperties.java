@@ -25,12 +25,18 @@ public abstract sealed class ScenarioProperties permits Scenario {
         return (Scenario) this;
     }
 
-    /** Adds a property that must hold after every step. It is not checked while a node that it reads is down. */
+    /**
+     * Adds a property that must hold after every step. It is not checked while code is preempted, or while a node that
+     * it reads is down or waits in the middle of a handler.
+     */
     public Scenario always(String id, Predicate<States> property) {
         return property(new StateProperty(id, definition, () -> property));
     }
 
-    /** Adds a property that must not hold after any step. It is not checked while a node that it reads is down. */
+    /**
+     * Adds a property that must not hold after any step. It is checked at the same times as
+     * {@link #always(String, Predicate)}.
+     */
     public Scenario never(String id, Predicate<States> property) {
         return always(id, property.negate());
     }
@@ -49,7 +55,8 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * Adds a property that must hold in the end and depends on earlier steps.
      *
      * @param memory creates the memory of an execution, such as {@code HashSet<String>::new}
-     * @param property may read and change the memory. It is also evaluated after each step, where it need not hold.
+     * @param property may read and change the memory. It is also evaluated after each step to update the memory, but
+     *     need not hold then.
      */
     public <M> Scenario eventually(String id, Duration within, Supplier<M> memory, BiPredicate<M, States> property) {
         return eventually(id, within, () -> {

@@ -35,7 +35,9 @@ public final class States {
         this.nodes = nodes;
     }
 
-    /** Lets the evaluation stop at an actor that waits in the middle of a handler, as at a node that is down. */
+    /**
+     * Treats an actor that waits in the middle of a handler like a node that is down: reading it stops the evaluation.
+     */
     States onlyBetweenHandlers() {
         betweenHandlers = true;
         return this;

@@ -23,7 +23,7 @@ final class ReplayMojo extends HeddleMojo {
     @Parameter(property = "heddle.schedules")
     private List<String> schedules;
 
-    /** The folder against which schedules are relativized to name their pages. */
+    /** The base folder of the schedules. A page is named after its schedule's path below this folder. */
     private Path folder;
 
     @Override

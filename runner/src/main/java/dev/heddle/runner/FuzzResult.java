@@ -55,7 +55,7 @@ public record FuzzResult(
         return new UsageException(find.error().getMessage() + schedule, find.error());
     }
 
-    /** Returns lines about the reach of the search: its virtual time, and what it left unchecked or undecided. */
+    /** Returns lines about the extent of the search: its virtual time, and what it left unchecked or undecided. */
     public List<String> reach() {
         List<String> lines = new ArrayList<>(List.of(campaign.tally().extent().line()));
         if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {

@@ -73,7 +73,11 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         return run(target, invariants, trace -> {});
     }
 
-    /** @param failed receives the text of the trace file before an error of the scenario is thrown */
+    /**
+     * Replays the schedule, and provides a trace even if the scenario has an error.
+     *
+     * @param failed receives the text of the trace file before the error is thrown
+     */
     public Result run(Target target, List<String> invariants, Consumer<String> failed) {
         ExecutionRecorder recorder = new ExecutionRecorder();
         Heartbeat heartbeat = new Heartbeat();

@@ -115,8 +115,8 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     /**
-     * Returns the ids of the invariants to check: the selected ones without the skipped ones. By default, the usual
-     * invariants and that of the recorded violation are selected.
+     * Returns the ids of the invariants to check: the selected ones without the skipped ones. If none are selected, the
+     * target's default invariants and the invariant of the recorded violation are checked.
      */
     public List<String> invariants() {
         List<String> usual = ids(target.invariants());

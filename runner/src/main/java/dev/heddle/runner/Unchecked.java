@@ -25,7 +25,8 @@ public record Unchecked(List<String> clauses, boolean everything) {
      * Finds the gaps of a search.
      *
      * <p>A scenario with properties of its own has checked nothing if none of them could be checked. A scenario without
-     * such properties tests the built-in invariants, which takes a message or the start of an application.
+     * such properties tests the built-in invariants, which requires that an actor receives a message or that an
+     * application starts.
      */
     static Unchecked of(ResolvedTarget resolved, Tally tally) {
         if (tally.executions() == 0) {

@@ -10,7 +10,7 @@ import java.util.List;
 /** The adapter's state of one thread: the actor that it runs, and the message or timer that it is passing on. */
 public final class Activity {
     private final SimulatedThread thread;
-    /** The actors whose handlers have called the running actor, with the owners of the thread before them. */
+    /** A stack of the values that {@link #leave} restores: for each nested handler, an actor and then an owner. */
     private final List<Object> outer = new ArrayList<>();
     private ActorIdentity actor;
     private Pending arriving;
@@ -41,13 +41,16 @@ public final class Activity {
         return thread == null ? null : (Activity) thread.attachment();
     }
 
-    /** Returns the actor or thread that the running code works for, or null if it works for no node. */
+    /** Returns the actor or thread on whose behalf the code runs, or null if the code belongs to no node. */
     public static Endpoint owner() {
         SimulatedThread thread = SimulatedThread.current();
         return thread == null ? null : thread.owner();
     }
 
-    /** Runs code whose first message within the node stands for a message or timer that has arrived. */
+    /**
+     * Runs code that passes an arrived message or a fired timer on to an actor. The first message that the code sends
+     * within the node reuses the engine's record {@code arrived}, instead of getting a new record.
+     */
     public static void passOn(Pending arrived, Runnable code) {
         Activity activity = current();
         activity.arriving = arrived;
@@ -59,7 +62,7 @@ public final class Activity {
         }
     }
 
-    /** Returns the message or timer that is being passed on to this node, once, or null. */
+    /** Returns and clears the message or timer that is being passed on to this node. Returns null if there is none. */
     Pending takeArriving(Node node) {
         Pending taken = arriving != null && arriving.receiver().node() == node ? arriving : null;
         arriving = taken == null ? arriving : null;
@@ -89,10 +92,12 @@ public final class Activity {
         beginHandler();
     }
 
+    /** Starts a new run of a handler: the next call of {@link #handler} returns a new object. */
     public void beginHandler() {
         handler = null;
     }
 
+    /** Returns the current run of a handler, and creates it on first use. */
     public Handler handler() {
         handler = handler == null ? new Handler() : handler;
         return handler;
@@ -109,7 +114,7 @@ public final class Activity {
         return previous;
     }
 
-    /** Counts the extensions that the thread is creating, and returns their number. */
+    /** Adds {@code change} to the number of extensions that the thread is creating, and returns the new number. */
     public int extensions(int change) {
         extensions += change;
         return extensions;

@@ -20,7 +20,7 @@ public final class ActorAdvice {
         return ((ControlledDispatcher) dispatcher).host();
     }
 
-    /** Called before a message is enqueued. Returns false if that must not happen. */
+    /** Called before a message is enqueued. Returns false if Akka must not enqueue the message. */
     public static boolean sends(MessageDispatcher dispatcher, ActorCell receiver, Envelope envelope) {
         ActorHost host = host(dispatcher);
         return host == null || host.admits(receiver, envelope, activity("sent a message"));
@@ -115,7 +115,7 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called when Akka catches an exception of the running actor before its cell can. */
+    /** Called when Akka catches an exception of the running actor, so that the actor's cell never sees it. */
     public static void supervised(Throwable thrown) {
         Activity activity = Activity.current();
         if (activity != null && activity.actor() != null) {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The surroundings of one actor system under test. The subclasses decide which node an actor belongs to: the nodes of a
- * scenario either share one system, or each has its own.
+ * The link between one actor system under test and the engine. The subclasses decide which node an actor belongs to:
+ * the nodes of a scenario either share one system, or each has its own.
  */
 public abstract class ActorHost implements ScheduledMailbox.Nodes {
     protected final Port port;
@@ -43,7 +43,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return thread == null ? null : (ActorHost) thread.process().attachment();
     }
 
-    /** Returns the place of a new actor. */
+    /** Returns the identity of a new actor: its node, its name in schedules, and if it belongs to the application. */
     protected abstract ActorIdentity identify(ActorCell cell);
 
     /**
@@ -61,7 +61,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return false;
     }
 
-    /** Returns true while failures of Akka's own actors only follow from the end of their node. */
+    /** Returns true while a node is stopping. Failures of Akka's own actors are then expected, and not reported. */
     public boolean isStopping() {
         return false;
     }
@@ -93,7 +93,10 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return controlled.scheduledMailbox();
     }
 
-    /** Records a message before Akka enqueues it. Returns false if Akka must not do so. */
+    /**
+     * Records a message before Akka enqueues it. Returns false if Akka must not enqueue the message, because it was
+     * diverted or overtakes the mailbox.
+     */
     final boolean admits(ActorCell cell, Envelope envelope, Activity sender) {
         ScheduledMailbox receiver = mailbox(cell);
         Endpoint from = Activity.owner();

@@ -3,7 +3,7 @@ package dev.heddle.akka.actor;
 import akka.actor.ActorCell;
 import dev.heddle.harness.world.Endpoint;
 
-/** The place of an actor in the simulation. */
+/** An actor's cell, with its endpoint in the simulation. */
 public final class ActorIdentity {
     private final ActorCell cell;
     private final Endpoint endpoint;
@@ -39,7 +39,7 @@ public final class ActorIdentity {
         return endpoint != null && endpoint == endpoint.node().endpoint();
     }
 
-    /** Returns true between two steps if the actor waits, or is preempted, in the middle of a handler. */
+    /** Returns true if a handler has begun and not ended. Between two steps, such a handler waits or is preempted. */
     public boolean isInHandler() {
         return depth > 0;
     }

@@ -47,7 +47,10 @@ public class AkkaMessage extends Message {
         return internal;
     }
 
-    /** An actor may change a message that it has sent to itself. */
+    /**
+     * Returns the new text if the message has changed since it was sent, otherwise null. Ignores duplicated messages,
+     * messages to Akka's own actors, and messages that an actor has sent to itself.
+     */
     @Override
     protected String changedText() {
         return internal || state == envelope.message() || duplicated || from() == to()

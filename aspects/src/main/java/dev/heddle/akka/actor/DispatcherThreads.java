@@ -18,8 +18,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 /**
  * The threads of one dispatcher. Each process has its own, even if several nodes share the dispatcher.
  *
- * <p>Akka's usual executors are replaced by a {@link Pool} of the same size. Any other executor really runs, and so
- * does that of a pinned dispatcher, whose actor may rely on having one and the same thread.
+ * <p>Akka's usual executors are replaced by a {@link Pool} of the same size. All other executors run their real code.
+ * So does the executor of a pinned dispatcher, because its actor may rely on always running on the same thread.
  */
 public final class DispatcherThreads {
     private final MessageDispatcher dispatcher;
@@ -34,7 +34,7 @@ public final class DispatcherThreads {
         this.dispatcher = dispatcher;
     }
 
-    /** Reads the executor that the dispatcher would use. The dispatcher's constructor must have ended. */
+    /** Reads the executor that the dispatcher would use. Must not be called before the dispatcher is constructed. */
     private void configure() {
         if (configured == null) {
             configured = ((Dispatcher) dispatcher).executorService();

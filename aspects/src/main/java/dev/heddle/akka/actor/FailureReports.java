@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Reports the failures of actors to the engine. */
 final class FailureReports {
     private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
-    /** A shard's store of remembered entities is late, or has stopped itself after too many timeouts. */
+    /** The messages with which a shard restarts if its store of remembered entities times out or has stopped. */
     private static final Pattern SHARD_RESTARTS =
             Pattern.compile("Async write timed out after .*|Remember entities store .* crashed");
 

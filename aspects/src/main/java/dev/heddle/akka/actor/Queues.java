@@ -21,11 +21,11 @@ import akka.dispatch.sysmsg.Unwatch;
 import akka.dispatch.sysmsg.Watch;
 import java.util.Locale;
 
-/** Looks into the queues of a mailbox without changing them. */
+/** Read-only access to the queues of a mailbox. */
 final class Queues {
     private Queues() {}
 
-    /** Returns the message that comes next, or null if there is none or the kind of queue does not tell. */
+    /** Returns the next message, or null if there is none or this kind of queue cannot be inspected. */
     static Envelope peek(Mailbox mailbox) {
         MessageQueue queue = mailbox.messageQueue();
         if (queue instanceof UnboundedMailbox.MessageQueue usual) {
@@ -67,7 +67,10 @@ final class Queues {
         return message instanceof Supervise || message instanceof Watch || message instanceof Unwatch;
     }
 
-    /** Returns a word for the waiting system messages: for the oldest that is no bookkeeping, if there is one. */
+    /**
+     * Returns the name of the step that handles the waiting system messages. The step is named after the oldest message
+     * that is not bookkeeping or, if there is no such message, after the newest message.
+     */
     static String nameOfSystemWork(Mailbox mailbox) {
         SystemMessage named = mailbox.systemQueueGet();
         for (SystemMessage older = named; older != null; older = older.next()) {

@@ -30,17 +30,17 @@ public final class ScheduledMailbox extends Job {
     private final Port port;
     /** The messages that have a record, in the order of their arrival. */
     private final List<Entry> entries = new ArrayList<>();
-    /** The mailbox and its dispatcher's threads while Akka wants it to run, otherwise null. */
+    /** The real mailbox while Akka has scheduled it to run, otherwise null. */
     private Mailbox mailbox;
     private DispatcherThreads threads;
-    /** The process in whose pool or executor it waits, or null. */
+    /** The process in whose pool or executor the mailbox waits, or null. */
     private SimulatedProcess waitsIn;
     private boolean deferred;
-    /** The number of messages that it has handled since it got its thread. */
+    /** The number of messages that the actor has handled serialLimit it got its thread. */
     private int handled;
-    /** True while Akka schedules it again, if it has not used up its dispatcher's throughput. */
+    /** True while a mailbox that has not used up its dispatcher's throughput is being scheduled again. */
     private boolean keepsThread;
-    /** The task that stands for the next turn if that handles no recorded message, or null. */
+    /** The task that represents the next turn, or null if that turn handles a recorded message. */
     private Task task;
     private boolean taskIsSystem;
     /** A message that is handled before those in the mailbox, or null. */
@@ -57,13 +57,13 @@ public final class ScheduledMailbox extends Job {
     private static final class Entry {
         final Envelope envelope;
         final Pending pending;
-        /** The lowest serial number of a message that cannot have been in the mailbox before this message. */
-        final long since;
+        /** The limit for overtaking: only events with a lower serial number could have arrived before this entry. */
+        final long serialLimit;
 
-        Entry(Envelope envelope, Pending pending, long since) {
+        Entry(Envelope envelope, Pending pending, long serialLimit) {
             this.envelope = envelope;
             this.pending = pending;
-            this.since = since;
+            this.serialLimit = serialLimit;
         }
     }
 
@@ -84,20 +84,21 @@ public final class ScheduledMailbox extends Job {
     }
 
     /**
-     * Lets an arriving message or timer pass those in the mailbox, if it could have arrived before all of them. Only
-     * asynchronous timing needs that, because messages arrive there at the last moment. Returns false if it cannot.
+     * Lets an arriving message or timer overtake the messages in the mailbox, if it could have arrived before all of
+     * them. Only asynchronous timing needs this, because it keeps a message in the network until the step that handles
+     * the message. Returns false if overtaking is not possible.
      */
     boolean overtake(Envelope envelope, Pending pending) {
-        boolean may = isReady() && !port.isTimeSimulated() && task == null && overtaking == null
+        boolean overtakes = isReady() && !port.isTimeSimulated() && task == null && overtaking == null
                 && !entries.isEmpty() && Queues.isPlain(mailbox);
-        for (int i = 0; i < entries.size() && may; i++) {
-            may = pending.serial() < entries.get(i).since;
+        for (int i = 0; i < entries.size() && overtakes; i++) {
+            overtakes = pending.serial() < entries.get(i).serialLimit;
         }
-        if (may) {
+        if (overtakes) {
             overtaking = new Entry(envelope, pending, 0);
             update();
         }
-        return may;
+        return overtakes;
     }
 
     /** Called when Akka wants the mailbox to run. */
@@ -145,7 +146,10 @@ public final class ScheduledMailbox extends Job {
         }
     }
 
-    /** An actor that serves all nodes works for the node that has sent its next message. */
+    /**
+     * Returns the process that runs the next turn, or null if there is no such live process. An actor that serves all
+     * nodes runs in the process of the node that sent its next message.
+     */
     private SimulatedProcess processOfNext() {
         Endpoint endpoint = actor.endpoint();
         if (endpoint == null) {
@@ -170,7 +174,7 @@ public final class ScheduledMailbox extends Job {
         boolean system = mailbox.hasSystemMessages();
         Envelope envelope = system || overtaking != null ? null : Queues.peek(mailbox);
         Entry entry = system ? null : overtaking != null ? overtaking : entryOf(envelope);
-        if (task != null && (entry != null || system != taskIsSystem || system && isForeignCall())) {
+        if (task != null && (entry != null || system != taskIsSystem || system && isCalledFromOutsideNode())) {
             port.discard(task);
             task = null;
         }
@@ -182,20 +186,24 @@ public final class ScheduledMailbox extends Job {
     }
 
     /**
-     * Returns true if the running code is outside of the node whose top-level actor this is. Its system messages stand
-     * for events of the node itself, such as its start, and so take no step of their own.
+     * Returns true if this is a node's top-level actor and the running code does not belong to that node. System
+     * messages from such code represent events of the node itself, such as its start, so they take no step of their
+     * own.
      */
-    private boolean isForeignCall() {
+    private boolean isCalledFromOutsideNode() {
         SimulatedThread thread = SimulatedThread.current();
         return actor.isTop() && thread != null && thread.process().node() != actor.endpoint().node();
     }
 
     private Task systemTask() {
         boolean internal = !actor.isApplication() || Queues.hasOnlyBookkeeping(mailbox);
-        return new NamedTask(actor.endpoint(), Queues.nameOfSystemWork(mailbox), internal, isForeignCall());
+        return new NamedTask(actor.endpoint(), Queues.nameOfSystemWork(mailbox), internal, isCalledFromOutsideNode());
     }
 
-    /** @param unrecorded true for a message without a record, such as an unstashed one, which takes no step either */
+    /**
+     * @param unrecorded true for a message without a record, such as an unstashed message; the task then runs within
+     *     the current step
+     */
     private Task messageTask(boolean unrecorded) {
         return new NamedTask(actor.endpoint(), "mailbox", !actor.isApplication(), unrecorded);
     }
@@ -214,7 +222,7 @@ public final class ScheduledMailbox extends Job {
         }
     }
 
-    /** Does what Akka's {@code Mailbox.run} does, but lets others run after each message. */
+    /** Does what Akka's {@code Mailbox.run} does, but lets other actors and threads run after each message. */
     @Override
     protected void run() {
         Mailbox running = mailbox;

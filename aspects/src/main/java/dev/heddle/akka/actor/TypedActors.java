@@ -9,7 +9,7 @@ import dev.heddle.akka.internal.Internals;
 import dev.heddle.akka.persistence.PersistentActors;
 import java.util.function.Supplier;
 
-/** Typed actors, whose library may be missing on the class path. */
+/** Access to typed actors. Akka Typed may be missing from the class path. */
 public final class TypedActors {
     private static final String BEHAVIOR = "akka.actor.typed.Behavior";
     private static final String ADAPTER = "akka.actor.typed.internal.adapter.ActorAdapter";

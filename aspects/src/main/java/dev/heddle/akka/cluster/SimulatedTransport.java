@@ -116,8 +116,8 @@ public final class SimulatedTransport extends RemoteTransport {
     }
 
     /**
-     * Returns the path under which other nodes reach an actor. Without the transport information, Akka leaves the
-     * address out if the actor has no cell, as the sender of an ask or a stage of a stream has none.
+     * Returns the path under which other nodes reach an actor. Without the transport information, Akka omits the
+     * address of a reference that has no cell, such as the sender of an ask or a stage of a stream.
      */
     private String pathWithAddress(ActorRef actor) {
         return Serialization$.MODULE$.withTransportInformation(

@@ -128,7 +128,7 @@ final class ObjectShape {
                 .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
     }
 
-    /** The JDK's fields are left alone even where they are accessible, because they differ between versions. */
+    /** Returns true if a field may be read. The JDK's fields never may, because they differ between versions. */
     private static boolean canRead(Field field) {
         return !field.getDeclaringClass().getModule().isNamed() && field.trySetAccessible();
     }

@@ -2,7 +2,7 @@ package dev.heddle.akka.http;
 
 import java.util.regex.Pattern;
 
-/** The form of an HTTP request as text. Unlike its neighbors, this class can be loaded without akka-http. */
+/** The form of an HTTP request as text. This class can be loaded even if akka-http is missing. */
 public final class RequestText {
     /** The groups are the method, the port, the path and the body. */
     static final Pattern FORM = Pattern.compile(

@@ -4,7 +4,7 @@ import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.world.HookError;
 import java.util.function.Supplier;
 
-/** Calls the user's code. Its failures are reported with the name of the method that failed. */
+/** A wrapper for calls to the user's code. It reports a failure with the name of the method that failed. */
 public final class Hooks {
     private Hooks() {}
 

@@ -13,14 +13,15 @@ import java.util.List;
  * The lanes in which Artery deserializes arriving messages in parallel. Each recipient has one lane, so messages to
  * different actors may overtake each other for a moment.
  *
- * <p>Only messages to the application's own actors take a lane here, and only if another such message follows. Every
- * other message waits for all lanes, as a notification of an actor's death does in Artery.
+ * <p>Only messages to the application's own actors take a lane here. Such a message waits for a later step only if
+ * another one was sent after it, or its lane is occupied. Any other message is passed on after all lanes have been
+ * emptied, as a notification of an actor's death is in Artery.
  */
 final class InboundLanes {
     private final SimulatedProcess process;
     private final Port port;
     private final List<Waiting> waiting = new ArrayList<>();
-    /** The message for a lane that was sent last. */
+    /** The most recently sent message that takes a lane. */
     private Message latest;
 
     private record Waiting(Endpoint lane, Message message, Runnable dispatch) {}
@@ -30,7 +31,7 @@ final class InboundLanes {
         port = process.jvm().port();
     }
 
-    /** Called when a message for a lane is sent. */
+    /** Called when another node sends a message that takes a lane. */
     void expect(Message message) {
         latest = message;
     }

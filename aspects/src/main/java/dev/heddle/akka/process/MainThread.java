@@ -10,8 +10,8 @@ import java.util.function.IntFunction;
 
 /** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
 final class MainThread {
-    /** The number of the application's last lines that explain a failed start. */
-    private static final int LINES = 5;
+    /** The number of lines of the application's log that are shown if its start fails. */
+    private static final int OUTPUT_LINES = 5;
 
     private final NodeHost host;
     private final IntFunction<Object> application;
@@ -21,7 +21,7 @@ final class MainThread {
 
     /**
      * @param application the start-up code of a node, by the node's number from 1
-     * @param restart starts the process again after a while
+     * @param restart schedules a restart of the process
      */
     MainThread(NodeHost host, IntFunction<Object> application, Runnable restart) {
         this.restart = restart;
@@ -44,17 +44,17 @@ final class MainThread {
             if (host.isStopping()) {
                 restart.run();
                 return;
-            } else if (!isFirstStart()) {
+            } else if (!isScenarioAtFault()) {
                 throw thrown;
             }
-            String output = lastWords("");
-            throw output.isEmpty() ? HookError.threw(what(), thrown) : HookError.threw(what(), thrown, output);
+            String output = recentOutput("");
+            throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         } finally {
             ended = true;
         }
         if (host.system() == null) {
             throw HookError.wrong("the application on " + host.name(),
-                    "started no actor system" + lastWords("; ") + "; create one in its main method");
+                    "started no actor system" + recentOutput("; ") + "; create one in its main method");
         }
         host.hasStarted();
         host.wire.listen();
@@ -67,24 +67,24 @@ final class MainThread {
     }
 
     /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
-    private boolean isFirstStart() {
+    private boolean isScenarioAtFault() {
         return !ended && host.machine.node.incarnation() == 1 && (port.faultFree() || host.system() == null);
     }
 
-    /** Called when the application calls {@link System#exit}. Refuses a failed start. */
+    /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
     void exits(int status) {
-        if (status != 0 && isFirstStart()) {
-            throw HookError.wrong(what(), "called System.exit(" + status + ")" + lastWords("; "));
+        if (status != 0 && isScenarioAtFault()) {
+            throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput("; "));
         }
     }
 
-    private String what() {
+    private String hook() {
         return "the start of " + host.name();
     }
 
-    private String lastWords(String separator) {
+    private String recentOutput(String separator) {
         List<String> lines = port.log().recent();
         return lines.isEmpty() ? "" : separator + "the application's last output: "
-                + String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES), lines.size()));
+                + String.join(" | ", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
     }
 }

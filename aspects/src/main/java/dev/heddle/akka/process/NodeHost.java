@@ -79,7 +79,7 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
         process.attach(this);
     }
 
-    /** Returns the process whose code is running, or null unless it belongs to a cluster. */
+    /** Returns the host whose code is running, or null if that code does not belong to a cluster's node. */
     static NodeHost running() {
         return current() instanceof NodeHost host ? host : null;
     }
@@ -117,8 +117,8 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
     }
 
     /**
-     * Returns true if the node has left its cluster, or was paused during its start, which lets timeouts expire. In
-     * both cases it is going to start again.
+     * Returns true if the node has left its cluster, or was paused during its start, so that Akka's start-up timeouts
+     * may expire. In both cases, failures are expected and lead to a restart.
      */
     @Override
     public boolean isStopping() {
@@ -149,7 +149,7 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
                         || parent != null && mailbox(parent).actor().isApplication()
                 : !type.startsWith("akka.");
         ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, nameOf("", path)), application);
-        // The replicator at the top has the application's distributed data. Sharding has replicators of its own.
+        // Only the replicator directly below /system has the application's data. The others belong to sharding.
         if (application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length()) {
             actors.add(new Running(actor, application ? unique : ""));
         }

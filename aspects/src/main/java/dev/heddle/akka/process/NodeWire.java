@@ -30,7 +30,7 @@ final class NodeWire implements SimulatedTransport.Wire {
     private final SimulatedProcess process;
     private final Texts texts;
     private final Function<Node, NodeWire> peers;
-    /** The messages that have arrived while the process was starting. Artery keeps them at their senders. */
+    /** The messages that arrived while the process was starting. Artery would buffer them at their senders. */
     private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
     private final InboundLanes lanes;
     private SimulatedTransport transport;
@@ -56,7 +56,7 @@ final class NodeWire implements SimulatedTransport.Wire {
         return transport;
     }
 
-    /** Called when the actor system has started. Early messages come a little later, like a repeated handshake. */
+    /** Called when the actor system has started. Early messages wait for Artery's next handshake. */
     void systemStarted() {
         listening = early.isEmpty();
         if (!listening) {
@@ -105,7 +105,7 @@ final class NodeWire implements SimulatedTransport.Wire {
         }
     }
 
-    /** Returns the actor at a path if it is one of the application, otherwise null. */
+    /** Returns the endpoint of the actor at a path below {@code /user}, or null for any other path. */
     private Endpoint laneOf(ActorPath recipient) {
         String path = recipient.toStringWithoutAddress();
         return (path + "/").startsWith(USER + "/")

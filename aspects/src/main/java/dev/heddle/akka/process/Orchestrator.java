@@ -42,7 +42,7 @@ final class Orchestrator {
         node.process.run(node.machine.node.endpoint(), code);
     }
 
-    /** Starts a node again after a while. */
+    /** Restarts a node after {@link #RESTART_SECONDS}. */
     void restart(Node node) {
         later(node, "restart", RESTART_SECONDS, () -> {
             world.crash(node);

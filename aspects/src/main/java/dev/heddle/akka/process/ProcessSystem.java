@@ -33,7 +33,7 @@ public final class ProcessSystem extends ScenarioSystem {
     /** The running process of each node, or null. */
     private final List<NodeHost> hosts = new ArrayList<>();
     private final Orchestrator orchestrator;
-    private final NodeHost.Environment environment = new Outside();
+    private final NodeHost.Environment environment = new ClusterEnvironment();
 
     public ProcessSystem(DefinedScenario scenario, World world) {
         super(scenario, world);
@@ -78,7 +78,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     protected Message message(Endpoint client, Node node, String text, int operation) {
-        // A text that is no command is refused now, even if the node is down.
+        // Parse the text now, so that an invalid command is refused even if the node is down.
         contents(text, Nobody$.MODULE$);
         return new CommandMessage(client, node.endpoint(), text,
                 arrived -> hosts.get(node.index()).reception.accept(arrived, ref -> contents(text, ref)));
@@ -110,13 +110,13 @@ public final class ProcessSystem extends ScenarioSystem {
         StaticCounters.reset();
     }
 
-    /** A crash of a node leaves nothing else to close. */
+    /** Resets the simulated JVM. The nodes hold no other resources. */
     @Override
     public void close() {
         jvm.reset(newStatics(world::seed, false));
     }
 
-    private final class Outside implements NodeHost.Environment {
+    private final class ClusterEnvironment implements NodeHost.Environment {
         @Override
         public Definition definition() {
             return definition;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import scala.collection.immutable.Map.Map1;
 
-/** The way in for the commands of clients to one process. A command waits until the application can take it. */
+/** The entry point of one process for clients' commands. A command waits until the application can take it. */
 final class Reception {
     private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 

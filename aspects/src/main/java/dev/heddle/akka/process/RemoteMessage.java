@@ -5,7 +5,7 @@ import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Message;
 import java.util.function.Consumer;
 
-/** A message between two nodes of a cluster, which was serialized. */
+/** A serialized message between two nodes of a cluster. */
 final class RemoteMessage extends Message {
     private final Content content;
     /** The state of the application's message when it was sent, or null for a message of Akka. */

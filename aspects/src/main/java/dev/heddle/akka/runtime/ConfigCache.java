@@ -12,8 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Replaces the cache of Typesafe Config, which holds one configuration for the whole JVM. Each process may have system
- * properties of its own, and parsing Akka's defaults again takes longer than an execution.
+ * A replacement for the cache of Typesafe Config, which holds one configuration for the whole JVM. This cache is keyed
+ * by the system properties, because each process may have its own. A cache is needed because parsing Akka's defaults
+ * takes longer than an execution.
  */
 public final class ConfigCache {
     private static final int MAX_ENTRIES = 200;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** The extensions of Akka that reach beyond the simulated nodes. */
 public final class Extensions {
-    /** Their ids, with a description of their use. */
+    /** The resource that each extension uses, by the class name of the extension's id. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
             "akka.io.Dns$", "the DNS of the machine",
             "akka.io.Tcp$", "TCP sockets",

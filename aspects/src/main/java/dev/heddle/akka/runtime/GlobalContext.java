@@ -4,8 +4,8 @@ import java.util.concurrent.ForkJoinPool;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * Replaces Scala's global execution context. Tasks go to the common pool of the calling thread's process. The object
- * has no state, because all processes share it.
+ * A replacement for Scala's global execution context. Tasks go to the common pool of the calling thread's process. The
+ * object has no state, because all processes share it.
  */
 public final class GlobalContext implements ExecutionContextExecutor {
     public static final GlobalContext INSTANCE = new GlobalContext();

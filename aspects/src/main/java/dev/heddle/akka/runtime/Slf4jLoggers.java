@@ -15,8 +15,8 @@ import org.slf4j.helpers.MessageFormatter;
 /**
  * Loggers of SLF4J that add their lines to the log of the running execution.
  *
- * <p>They are proxies, because the application brings its own SLF4J, of version 1.7 or 2. Their level is always {@code
- * INFO}. If it depended on whether a log is recorded, a replay could differ from the execution found.
+ * <p>They are proxies, because the application brings its own SLF4J, of version 1.7 or 2. Their level is always
+ * {@code INFO}. If the level depended on whether a log is recorded, a replay could differ from the original execution.
  */
 public final class Slf4jLoggers {
     private static final ClassValue<Object> FACTORIES = new ClassValue<>() {

@@ -40,7 +40,7 @@ public final class StaticCounters {
 
     private StaticCounters() {}
 
-    /** Goes by the types of the fields, because their names differ between versions of Scala. */
+    /** Finds an object's counters by the types of its fields, because field names differ between Scala versions. */
     private static void collect(Object owner) throws IllegalAccessException {
         for (Field field : owner.getClass().getDeclaredFields()) {
             if (field.getType() == AtomicInteger.class || field.getType() == AtomicLong.class) {

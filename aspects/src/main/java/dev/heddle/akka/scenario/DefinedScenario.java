@@ -9,6 +9,6 @@ import dev.heddle.jvm.StaticState;
  *
  * @param config the configuration of the shared actor system, or the settings that override those of each process
  * @param loader the class loader of the application
- * @param statics the static state that the method has left
+ * @param statics the static state after the scenario's method has returned
  */
 public record DefinedScenario(Definition definition, Config config, ClassLoader loader, StaticState statics) {}

@@ -6,7 +6,10 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.persistence.Plugins;
 
-/** The methods that the advice on Akka Persistence and on leases calls. Each returns null outside of a simulation. */
+/**
+ * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
+ * return null outside of a simulation.
+ */
 public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
     public interface Host {

@@ -42,7 +42,7 @@ public final class ServiceCalls {
     private Object call(StandIn<?> service, Method method, Object[] arguments) throws Throwable {
         Endpoint caller = Activity.owner();
         if (caller != null && !caller.node().up()) {
-            // The code of a crashed node is being ended, and must have no effect.
+            // The code of a crashed node is being unwound, and must have no effect.
             throw new PowerLoss();
         }
         Object result;

@@ -41,7 +41,7 @@ final class ActorNode implements NodeContext {
         this.definition = definition;
         this.surroundings = surroundings;
         slot = host.slot(node);
-        // The uid is constant over runs and incarnations, because references are equal if path and uid are.
+        // Akka compares references by path and uid, so the uid must be the same in all runs and incarnations.
         ref = new NodeRef(host, host.system().guardian().path().child(name()).withUid(node.index() + 1), slot);
         surroundings.all.put(name(), ref);
         viewHook = "the state of " + name();
@@ -74,7 +74,10 @@ final class ActorNode implements NodeContext {
         }
     }
 
-    /** In asynchronous timing, the message gets no record, so that it is handled within the step of the start. */
+    /**
+     * Sends one of the node's first messages. In asynchronous timing, the message bypasses the advice and gets no
+     * record, so that it is handled in the step that starts the node.
+     */
     private void sendFirst(Function<NodeContext, Object> first) {
         Object message = Hooks.required("receivesFirst of " + name(), () -> first.apply(this));
         Envelope envelope = Envelope.apply(message, ActorRef.noSender(), host.system());

@@ -13,8 +13,8 @@ import java.lang.reflect.Method;
 import java.util.stream.Stream;
 
 /**
- * Creates the actor of a node. Akka needs the actor's class before it creates the actor, so the class is derived from
- * the scenario's function.
+ * The factory for the actor of a node. Akka needs the actor's class before it creates the actor, so the class is
+ * derived from the scenario's function.
  */
 final class NodeActor {
     private final ActorFactory<?> factory;

@@ -67,12 +67,15 @@ final class NodeSlot implements Receiver {
         enqueue(top == null ? null : top.cell(), envelope, arrived);
     }
 
-    /** Returns a receiver for one of the node's actors. A message to the top-level actor reaches each incarnation. */
+    /**
+     * Returns a receiver for one of the node's actors. A message to the top-level actor reaches the incarnation that
+     * runs when the message arrives.
+     */
     Receiver receiver(ActorIdentity actor) {
         return actor.isTop() ? this : new Child(actor.endpoint(), actor::cell);
     }
 
-    /** Returns a receiver for the actor that is at a path below the top-level actor when a message arrives. */
+    /** Returns a receiver for a path below the top-level actor. The path is resolved when a message arrives. */
     Receiver receiver(Endpoint endpoint, String path) {
         return new Child(endpoint, () -> {
             ActorCell cell = top == null ? null : top.cell();

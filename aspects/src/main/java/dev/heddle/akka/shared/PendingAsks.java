@@ -26,7 +26,10 @@ final class PendingAsks {
         open.put(promise.path().name(), new Ask(promise, process, asker));
     }
 
-    /** Returns the ask for an answer of another node, or null if Akka can handle the answer now. */
+    /**
+     * Returns the ask as a receiver if its answer comes from another node. Otherwise closes the ask and returns null,
+     * so that Akka handles the answer at once.
+     */
     Receiver remoteAsk(PromiseActorRef promise, Endpoint answering) {
         Ask ask = open.isEmpty() ? null : open.get(promise.path().name());
         if (ask == null || ask.promise != promise) {
@@ -38,7 +41,7 @@ final class PendingAsks {
         return null;
     }
 
-    /** Ends the asks of crashed nodes, which would otherwise stay registered forever. */
+    /** Stops all open asks after an execution. They would otherwise stay registered in the reused actor system. */
     void abandon() {
         List<Ask> left = List.copyOf(open.values());
         open.clear();

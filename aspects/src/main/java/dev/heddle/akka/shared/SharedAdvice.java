@@ -25,7 +25,7 @@ public final class SharedAdvice {
 
     private SharedAdvice() {}
 
-    /** Returns the host whose code is running, or null unless the nodes share an actor system. */
+    /** Returns the host whose code is running, or null if the nodes do not share an actor system. */
     private static SharedHost host() {
         return ActorHost.current() instanceof SharedHost host ? host : null;
     }
@@ -76,7 +76,7 @@ public final class SharedAdvice {
     /** Called when an ask begins. */
     public static void asked(PromiseActorRef ask) {
         if (ActorHost.current() != null) {
-            // Akka numbers the path on first use, which may be in a text that only a recorded execution creates.
+            // Akka numbers the path on first use. Use it now, or recording an execution could change the numbers.
             ask.path();
         }
         if (node() != null) {
@@ -97,16 +97,16 @@ public final class SharedAdvice {
 
     /** Called before an actor system is created. */
     public static void createsSystem() {
-        refuseToNodes("created another actor system", "use getContext().getSystem() instead");
+        refuseIfCalledByNode("created another actor system", "use getContext().getSystem() instead");
     }
 
     /** Called before an actor system terminates. */
     public static void terminatesSystem() {
-        refuseToNodes("ended the actor system, which it shares with the other nodes under test",
+        refuseIfCalledByNode("ended the actor system, which it shares with the other nodes under test",
                 "stop the node's actor with getContext().stop(getSelf())");
     }
 
-    private static void refuseToNodes(String what, String remedy) {
+    private static void refuseIfCalledByNode(String what, String remedy) {
         if (node() != null) {
             host().touched();
             throw SimulatedThread.current().refuse(what, remedy);
@@ -147,8 +147,8 @@ public final class SharedAdvice {
     }
 
     /**
-     * Lets new system actors start, so that a node finds them as it would in a reused system. They may need an
-     * extension, so that has to be complete.
+     * Lets new system actors start, so that a node finds them running, as it would in a reused system. Does nothing
+     * while an extension is being created, because the actors may need that extension.
      */
     public static void afterBackgroundWork() {
         if (node() != null && Activity.current().extensions(0) == 0) {

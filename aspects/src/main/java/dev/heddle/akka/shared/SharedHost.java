@@ -118,7 +118,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
             return new ActorIdentity(cell, null, false);
         }
         boolean stream = cell.props().actorClass().getName().startsWith("akka.stream.");
-        // Streams leave counters in the system.
+        // Streams advance counters in the actor system, so it cannot be reused.
         touched |= stream;
         ActorIdentity actor =
                 new ActorIdentity(cell, port.endpoint(slot.node, nameOf("", path)), path.startsWith(USER) && !stream);
@@ -147,7 +147,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
         return null;
     }
 
-    /** Assigns an actor to the node that has created it as a child of one of Akka's actors, such as a stream. */
+    /** Assigns a new actor to the running node if its parent belongs to no node, as with the actors of a stream. */
     void adopt(ActorRef created) {
         String path = created.path().toStringWithoutAddress();
         if (running() != null && owner(path) == null) {
@@ -270,7 +270,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
         touched |= system() != null;
     }
 
-    /** Forgets the last execution. Returns false if a later execution could tell this system from a new one. */
+    /** Forgets the last execution. Returns false if the actor system has kept state and cannot be reused. */
     boolean reset() {
         whileStopping(asks::abandon);
         slots.forEach(NodeSlot::reset);

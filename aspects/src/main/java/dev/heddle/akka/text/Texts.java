@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 import scala.Function0;
 
 /**
- * Renders messages and timers as text that is the same in every run, without uids, identity hashes and lambda numbers.
+ * A renderer of messages and timers. Its texts are the same in every run: they contain no uids, identity hashes or
+ * lambda numbers.
  */
 public final class Texts {
     private static final Pattern REFERENCE = Pattern.compile("Actor\\[(akka://[^\\]]*)\\]");

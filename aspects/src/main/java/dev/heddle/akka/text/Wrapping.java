@@ -7,8 +7,8 @@ import scala.util.Success;
 import scala.util.Try;
 
 /**
- * Unwraps messages that Akka Typed adapts on arrival. Akka Typed wraps such a message together with the function that
- * adapts it, and wraps the result of a future in a {@link Try}.
+ * The wrappers of messages that Akka Typed adapts on arrival. Akka Typed wraps such a message together with the
+ * function that adapts it, and wraps the result of a future in a {@link Try}.
  */
 final class Wrapping {
     private static final String TO_BE_ADAPTED = "akka.actor.typed.internal.InternalMessage";

@@ -34,7 +34,10 @@ final class AkkaTimer extends Timer implements Cancellable {
         pool = plan.executor instanceof ControlledDispatcher own ? own.threads().pool(plan.process) : null;
     }
 
-    /** The jobs of one tick start in order, but only a single thread also runs them in order. */
+    /**
+     * Returns false if the job goes to a pool with several threads. Akka submits the jobs of one tick in order, but
+     * such a pool may run them in any order.
+     */
     @Override
     protected boolean isExact() {
         return pool == null || pool.kind().size() == 1;

@@ -31,7 +31,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     private final ActorHost host;
     private final Port port;
     private final long tickNanos;
-    /** The time of the first tick. */
+    /** The time from which ticks are counted. */
     private final long startNanos;
     private boolean closed;
 
@@ -39,11 +39,14 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         this.host = host;
         this.tickNanos = tickNanos;
         port = host.jvm().port();
-        // A system that all nodes share outlives the execution, and so starts with each.
+        // A shared actor system is reused by many executions, so its ticks count from the start of each execution.
         startNanos = Activity.owner() == null ? World.EPOCH_NANOS : port.nowNanos();
     }
 
-    /** Returns the scheduler for a new actor system, or null if the system is not under test or has its own kind. */
+    /**
+     * Returns the scheduler for a new actor system, or null if the system is not under test or configures a custom
+     * scheduler.
+     */
     public static Scheduler of(Config config) {
         Config settings = config.getConfig("akka").getConfig("scheduler");
         return ActorHost.current() == null || !settings.getString("implementation").endsWith("RevolverScheduler")
@@ -86,7 +89,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         return timer;
     }
 
-    /** Returns null for a timer that belongs to no node, and so never fires. */
+    /** Returns the plan for a timer, or null if the timer belongs to no node. Such a timer never fires. */
     private AkkaTimer.Plan plan(TimerJob job, ExecutionContext executor) {
         if (closed) {
             throw new IllegalStateException("the scheduler was shut down");
@@ -109,7 +112,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         return startNanos + wholeTicks(nanos - startNanos);
     }
 
-    /** Ticks do not matter in asynchronous timing, where a timer may fire at any time. */
+    /** Rounds up to whole ticks, except in asynchronous timing, in which a timer may fire at any time. */
     private long wholeTicks(long nanos) {
         return port.isTimeSimulated() ? (nanos + tickNanos - 1) / tickNanos * tickNanos : nanos;
     }
@@ -140,7 +143,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable body, ExecutionContext executor) {
         if (body instanceof Scheduler.TaskRunOnClose) {
-            // Skip this task: it stops a dispatcher's threads, and controlled dispatchers have no threads.
+            // Skip this task: it stops a dispatcher's threads, but simulated threads end with their process.
             return Cancellable.alreadyCancelled();
         }
         return once(delay.toNanos(), run(body), executor);

@@ -21,8 +21,8 @@ public final class Catalog {
     private static final String CLUSTER = "cluster";
 
     /**
-     * The classes of the bundled examples, or null before their first use. The examples have no static state, so all
-     * targets and workers of this process share them.
+     * The classes of the bundled examples, or null before their first use. All targets and workers of this process
+     * share these classes, because the examples have no static state.
      */
     private static TargetClassPath examples;
 

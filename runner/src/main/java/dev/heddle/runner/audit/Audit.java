@@ -116,7 +116,10 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);
     }
 
-    /** The experiment runs in this JVM, where a recording is already known to repeat. */
+    /**
+     * Returns true if the region's locale alone changes the recording. Records in this JVM, because its recordings are
+     * already known to be equal under the default locale.
+     */
     private boolean dependsOnLocale(Region region, Callable<Target> targets, Path first) throws Exception {
         Path file = first.resolveSibling("regional");
         try {

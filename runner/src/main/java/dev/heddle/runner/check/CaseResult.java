@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of a test case, which JUnit and the Maven plugin only present. A mistake in the scenario or the settings
- * is a {@link UsageException} instead.
+ * The result of a test case. JUnit and the Maven plugin present it without judging it again. A mistake in the scenario
+ * or the settings is a {@link UsageException} instead.
  *
  * @param message one line, or empty if the case passed
  * @param details the explanation and the next steps; if the case passed, the limits of what it checked

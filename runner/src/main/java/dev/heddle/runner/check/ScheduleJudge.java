@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Replays a schedule of the corpus as a test case, in which no invariant may break.
+ * A test case that replays a schedule of the corpus. It fails if an invariant is violated.
  *
  * <p>A schedule that records a violation was kept because of a bug. Once the bug is fixed, the actors often behave
- * differently and a strict replay diverges. Then the schedule is replayed leniently, and if nothing breaks the case is
- * skipped: it neither passed nor failed.
+ * differently and a strict replay diverges. Then the schedule is replayed leniently, and the case is skipped if no
+ * invariant is violated.
  *
  * @param command the command that replays only this schedule
  */

@@ -19,10 +19,10 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Turns the result of a search into the result of a test case.
+ * The rules that turn the result of a search into the result of a test case.
  *
  * @param corpus the folder in which the user keeps schedules
- * @param keep true to copy a find into the corpus, false to tell the user how
+ * @param keep true to copy a find into the corpus, false to show the command that copies it
  * @param replay returns the command that replays a schedule
  */
 public record SearchJudge(Path corpus, boolean keep, Function<Path, String> replay) {
