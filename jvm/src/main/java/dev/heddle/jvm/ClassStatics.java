@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /**
  * The static fields of one class, which are loaded with the values of the process that uses the class; see
@@ -120,6 +121,11 @@ final class ClassStatics {
             initialize(own, carrier);
         } else if (own.initial == null && own.runner != Thread.currentThread()) {
             awaitInitializer(own, carrier == null ? null : carrier.running);
+            if (carrier != null && state.classes.get(this) != own) {
+                // The initializer's node has crashed, so it runs again.
+                use(state, carrier);
+                return;
+            }
         }
         activate(own);
         if (!constant && carrier != null && carrier.initialization != own) {
@@ -180,13 +186,20 @@ final class ClassStatics {
     private void initialized(Initialization own, boolean watched) {
         activate(own);
         own.initial = save();
-        mutable = mutable || !SimulatedJvm.outside(() -> areFinal() && Constants.freeze(own.initial, own));
+        mutable = mutable || hasLockOfNode(own)
+                || !SimulatedJvm.outside(() -> areFinal() && Constants.freeze(own.initial, own));
         constant = watched && !mutable && !own.dependsOnProcess && !varies;
         varies |= own.dependsOnProcess;
         Initialization defined = own.state.defined == null ? null : own.state.defined.classes.get(this);
         if (!constant && defined != null && defined.initial != null) {
             load(assigned(defined, own.initial.clone()));
         }
+    }
+
+    /** Returns true if a node's own JVM has created a plain object. As a constant, it would be a lock of all nodes. */
+    private static boolean hasLockOfNode(Initialization own) {
+        return own.state.defined != null && !own.state.shared
+                && Stream.of(own.initial).anyMatch(value -> value != null && value.getClass() == Object.class);
     }
 
     /** Overwrites the initial values with those that the scenario's method has assigned, such as a switch for a bug. */

@@ -113,11 +113,20 @@ public final class OutsideCalls {
         }
     }
 
-    @Intercept.BeforeBody({"java.lang.Runtime.exit", "java.lang.Runtime.halt"})
+    @Intercept.BeforeBody("java.lang.Runtime.exit")
     public static void beforeExit(Runtime runtime, int status) {
+        endProcess(status, true);
+    }
+
+    @Intercept.BeforeBody("java.lang.Runtime.halt")
+    public static void beforeHalt(Runtime runtime, int status) {
+        endProcess(status, false);
+    }
+
+    private static void endProcess(int status, boolean orderly) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.process.onExit != null) {
-            thread.process.onExit.accept(status);
+            thread.process.onExit.exits(status, orderly);
             throw new PowerLoss();
         } else if (Instructions.isSimulated()) {
             throw refusal("tried to end the JVM", thread == null

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
@@ -18,7 +17,7 @@ public final class SimulatedProcess {
     final List<SimulatedThread> started = new ArrayList<>();
     StaticState statics;
     Thread.UncaughtExceptionHandler defaultHandler;
-    IntConsumer onExit;
+    ExitHandler onExit;
     private final Node node;
     private final int incarnation;
     private final Workers workers = new Workers(this, "main");
@@ -26,6 +25,12 @@ public final class SimulatedProcess {
     private Object attachment;
     private boolean ended;
     private long draws;
+
+    /** The reaction to a request of the application to end its JVM. */
+    public interface ExitHandler {
+        /** @param orderly true for {@link System#exit}, false for {@link Runtime#halt}, which runs no shutdown hooks */
+        void exits(int status, boolean orderly);
+    }
 
     SimulatedProcess(SimulatedJvm jvm, Node node, StaticState statics) {
         this.jvm = jvm;
@@ -67,7 +72,7 @@ public final class SimulatedProcess {
      * Makes {@link System#exit} pass its status to a handler and end the calling code. Without a handler, the call is
      * refused.
      */
-    public void onExit(IntConsumer handler) {
+    public void onExit(ExitHandler handler) {
         onExit = handler;
     }
 

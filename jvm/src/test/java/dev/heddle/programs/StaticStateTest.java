@@ -67,6 +67,10 @@ class StaticStateTest {
         static final ExecutorService POOL = Executors.newSingleThreadExecutor();
     }
 
+    static class Guarded {
+        static final Object LOCK = new Object();
+    }
+
     record Limit(int value) {
         static final Limit DEFAULT = new Limit(3);
     }
@@ -88,6 +92,17 @@ class StaticStateTest {
             Thread.sleep(1_000);
             Subclass.count++;
             note(Counter.count + " " + Counter.sum + " " + Counter.NAMES);
+        }));
+    }
+
+    @Test
+    void eachProcessHasItsOwnStaticLock() {
+        assertEquals("waited 0 ms", inEachProcess(() -> {
+            long before = System.currentTimeMillis();
+            synchronized (Guarded.LOCK) {
+                note("waited " + (System.currentTimeMillis() - before) + " ms");
+                Thread.sleep(1_000);
+            }
         }));
     }
 

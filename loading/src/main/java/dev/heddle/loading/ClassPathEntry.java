@@ -8,6 +8,7 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -66,7 +67,7 @@ sealed interface ClassPathEntry {
     record Folder(Path path, SortedMap<String, byte[]> content) implements ClassPathEntry {
 
         static Folder open(Path path) {
-            try (Stream<Path> files = Files.walk(path)) {
+            try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 SortedMap<String, byte[]> content = new TreeMap<>();
                 for (Path file : files.filter(file -> isClass(file.toString())).toList()) {
                     content.put(path.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));

@@ -44,7 +44,16 @@ final class Orchestrator {
 
     /** Restarts a node after {@link #RESTART_SECONDS}. */
     void restart(Node node) {
-        later(node, "restart", RESTART_SECONDS, () -> {
+        restart(node, RESTART_SECONDS);
+    }
+
+    /** Crashes a node in the next step, and starts it again. */
+    void restartAtOnce(Node node) {
+        restart(node, 0);
+    }
+
+    private void restart(Node node, long seconds) {
+        later(node, "restart", seconds, () -> {
             world.crash(node);
             world.start(node);
         });

@@ -62,9 +62,13 @@ public final class ProcessSystem extends ScenarioSystem {
         MainThread main = new MainThread(host, definition.application(), () -> orchestrator.restart(node));
         hosts.set(node.index(), host);
         node.handle((NodeProcess) () -> orchestrator.shutDown(host));
-        process.onExit(status -> {
+        process.onExit((status, orderly) -> {
             main.exits(status);
-            orchestrator.shutDown(host);
+            if (orderly) {
+                orchestrator.shutDown(host);
+            } else {
+                orchestrator.restartAtOnce(node);
+            }
         });
         jvm.becomesConcurrent();
         long micros = world.size() == 1 ? 0 : Math.floorMod(seed, MAX_START_MILLIS * 1_000);

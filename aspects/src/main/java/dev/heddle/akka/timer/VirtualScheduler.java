@@ -25,9 +25,6 @@ import scala.runtime.BoxedUnit;
  * contents.
  */
 public final class VirtualScheduler implements Scheduler, Closeable {
-    /** The longest delay that Akka's own scheduler accepts, with its default tick of 10 ms. */
-    private static final long MAX_DELAY_SECONDS = Integer.MAX_VALUE / 100;
-
     private final ActorHost host;
     private final Port port;
     private final long tickNanos;
@@ -101,9 +98,10 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     /** Rounds a delay up to whole ticks, as Akka does. */
     private long deadline(long nanos) {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos);
-        if (seconds > MAX_DELAY_SECONDS) {
+        if (nanos / tickNanos > Integer.MAX_VALUE) {
+            long mostSeconds = TimeUnit.NANOSECONDS.toSeconds(tickNanos * Integer.MAX_VALUE);
             throw new IllegalArgumentException("Task scheduled with [" + seconds + "] seconds delay, which is too far"
-                    + " in future, maximum delay is [" + (MAX_DELAY_SECONDS - 1) + "] seconds");
+                    + " in future, maximum delay is [" + (mostSeconds - 1) + "] seconds");
         }
         return nanos <= 0 ? port.nowNanos() : tickAfter(port.nowNanos() + wholeTicks(nanos));
     }

@@ -159,9 +159,8 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
         return List.of(
                 "  " + heading + ":",
                 "    the target's code, options or seeded bugs have changed since the recording",
-                "    iteration over Set.of, Map.of, or a hash set of enums or of objects without a hashCode",
-                "    a clock or random numbers reached through reflection or a JDK class",
-                "    state that outlives an execution: a static field, a cache, a file",
+                "    state that outlives an execution: an object that the scenario's method has created, a file",
+                "    a value of this machine: its locale, an environment variable",
                 "  'audit' with this schedule names the first difference");
     }
 }

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -64,10 +65,10 @@ public final class ClassFields {
 
     /** Returns true for a field that only its class can set, such as a hash that is computed on first use. */
     static boolean mayBeCache(Field field) {
-        String name = field.getName().toLowerCase();
+        String name = field.getName().toLowerCase(Locale.ROOT);
         Set<String> setters = Set.of("set" + name, name, name + "_$eq");
         return Modifier.isPrivate(field.getModifiers()) && !Modifier.isFinal(field.getModifiers())
-                && methodsBeside(field, 1).map(String::toLowerCase).noneMatch(setters::contains);
+                && methodsBeside(field, 1).noneMatch(method -> setters.contains(method.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the names of the methods in a field's class that have the given number of parameters. */

@@ -29,8 +29,8 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
     private static final List<String> NOT_DETERMINISTIC = List.of(
             "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
                     + " deterministic.",
-            "Usual reasons: state in static fields, or iteration over a Set.of or HashSet. 'heddle audit' finds the"
-                    + " reason.");
+            "The usual reason is state that outlives an execution: an object that the scenario's method has created,"
+                    + " or a file. 'heddle audit' finds the reason.");
 
     /**
      * Judges a search.

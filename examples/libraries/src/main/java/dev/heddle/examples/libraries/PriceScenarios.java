@@ -11,18 +11,12 @@ public final class PriceScenarios {
     private PriceScenarios() {}
 
     static Scenario actor(Setup setup) {
-        return inActor(library(setup));
-    }
-
-    static Scenario inActor(PriceSource library) {
+        PriceSource library = library(setup);
         return checked(Scenario.of(node("shop", n -> PriceDesk.create(library))), library, 1);
     }
 
     static Scenario processes(Setup setup) {
-        return inProcesses(library(setup));
-    }
-
-    static Scenario inProcesses(PriceSource library) {
+        PriceSource library = library(setup);
         return checked(Scenario.processes(2, () -> PriceDesk.main(library.name())), library, 2).tolerates("crash");
     }
 

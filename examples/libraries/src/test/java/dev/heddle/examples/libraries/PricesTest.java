@@ -1,20 +1,48 @@
 package dev.heddle.examples.libraries;
 
-import dev.heddle.Heddle;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import dev.heddle.junit.HeddleTest;
 
 /** Each library starts anew in every execution, and does its work. */
 class PricesTest {
-    @ParameterizedTest
-    @ValueSource(strings = {"CAFFEINE", "GUAVA", "HIKARI", "GUICE"})
-    void inAnActor(String library) {
-        Heddle.settings().executions(5).check(() -> PriceScenarios.inActor(PriceSource.valueOf(library)));
+    @HeddleTest(options = "library=caffeine", executions = 5)
+    Scenario caffeineInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"CAFFEINE", "GUAVA", "HIKARI", "GUICE"})
-    void inProcessesThatCrash(String library) {
-        Heddle.settings().executions(3).check(() -> PriceScenarios.inProcesses(PriceSource.valueOf(library)));
+    @HeddleTest(options = "library=caffeine", executions = 3)
+    Scenario caffeineInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
+
+    @HeddleTest(options = "library=guava", executions = 5)
+    Scenario guavaInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
+
+    @HeddleTest(options = "library=guava", executions = 3)
+    Scenario guavaInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
+
+    @HeddleTest(options = "library=hikari", executions = 5)
+    Scenario hikariInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
+
+    @HeddleTest(options = "library=hikari", executions = 3)
+    Scenario hikariInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
+
+    @HeddleTest(options = "library=guice", executions = 5)
+    Scenario guiceInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
+
+    @HeddleTest(options = "library=guice", executions = 3)
+    Scenario guiceInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
     }
 }
