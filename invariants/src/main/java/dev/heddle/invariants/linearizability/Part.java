@@ -107,11 +107,13 @@ final class Part<S> {
      */
     private List<Operation> minimalConflict() {
         List<Operation> relaxed = history.operations();
+        // The searches share one limit, so that explaining a violation takes no longer than finding it.
+        int share = Math.min(bound, Math.max(REPAIR_BUDGET, bound / relaxed.size()));
         for (int i = 0; i < relaxed.size(); i++) {
             Operation operation = relaxed.get(i);
             if (!operation.isPending()) {
                 relaxed.set(i, operation.relaxed());
-                if (new LinearizationSearch<>(model, relaxed, bound).run() != Verdict.NOT_LINEARIZABLE) {
+                if (new LinearizationSearch<>(model, relaxed, share).run() != Verdict.NOT_LINEARIZABLE) {
                     relaxed.set(i, operation);
                 }
             }

@@ -97,7 +97,6 @@ class BankTest {
             CampaignResult result = fuzz(LOST_UPDATE, seed, 100);
             assertFalse(result.finds().isEmpty(), "not found with seed " + seed);
             Outcome outcome = result.finds().get(0).outcome();
-            if (outcome instanceof Outcome.Rejected r) {r.uncontrolled().culprit().printStackTrace();} //DBG
             assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString());
             finds.add(result.finds().get(0).schedule());
         }
