@@ -85,14 +85,13 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         for (String owner : owners) {
             load(owner);
         }
-        List<Class<?>> loaded = new ArrayList<>();
-        for (Class<?> type : jvm.getAllLoadedClasses()) {
-            if (isRewritten(type.getClassLoader(), Type.getInternalName(type)) && jvm.isModifiableClass(type)) {
-                loaded.add(type);
-            }
-        }
         jvm.addTransformer(this, true);
-        jvm.retransformClasses(loaded.toArray(new Class<?>[0]));
+        // The transformer misses classes that another thread is loading now, and those that it loads itself.
+        Set<Class<?>> done = new HashSet<>();
+        for (Class<?>[] left = loaded(jvm, done); left.length > 0; left = loaded(jvm, done)) {
+            jvm.retransformClasses(left);
+            done.addAll(List.of(left));
+        }
         if (failure != null) {
             throw new IllegalStateException("cannot rewrite the classes of this JDK: " + failure, failure);
         }
@@ -101,6 +100,18 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 throw lacks(one.required().replace("|", " or "));
             }
         }
+    }
+
+    /** Returns the loaded classes that have to be rewritten, except the given ones. */
+    private Class<?>[] loaded(Instrumentation jvm, Set<Class<?>> except) {
+        List<Class<?>> loaded = new ArrayList<>();
+        for (Class<?> type : jvm.getAllLoadedClasses()) {
+            if (isRewritten(type.getClassLoader(), Type.getInternalName(type)) && jvm.isModifiableClass(type)
+                    && !except.contains(type)) {
+                loaded.add(type);
+            }
+        }
+        return loaded.toArray(new Class<?>[0]);
     }
 
     /** Returns the exception for a member that Heddle needs and this JDK does not have. */
