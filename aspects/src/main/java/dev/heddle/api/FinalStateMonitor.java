@@ -3,6 +3,7 @@ package dev.heddle.api;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.jvm.LockedStateException;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -40,7 +41,7 @@ final class FinalStateMonitor implements FairEndMonitor {
     private boolean holds(Cluster cluster) {
         try {
             return property.test(states(cluster));
-        } catch (States.NodeDownException down) {
+        } catch (States.NodeDownException | LockedStateException unread) {
             return false;
         }
     }

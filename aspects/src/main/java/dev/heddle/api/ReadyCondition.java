@@ -1,6 +1,7 @@
 package dev.heddle.api;
 
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.jvm.LockedStateException;
 import java.util.function.Predicate;
 
 /** The condition of {@link Scenario#readyWhen} in one execution. It is false while a node that it reads is down. */
@@ -17,7 +18,7 @@ final class ReadyCondition implements Predicate<Cluster> {
     public boolean test(Cluster cluster) {
         try {
             return scenario.ready.test(new States(cluster, scenario.nodes(), history));
-        } catch (States.NodeDownException down) {
+        } catch (States.NodeDownException | LockedStateException unread) {
             return false;
         }
     }

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.jvm.LockedStateException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -38,7 +39,7 @@ record StateProperty(String id, Definition scenario, Supplier<Predicate<States>>
                 boolean healthy = holds.test(states);
                 judged = true;
                 return healthy ? null : states.violation(id);
-            } catch (States.NodeDownException unread) {
+            } catch (States.NodeDownException | LockedStateException unread) {
                 return null;
             }
         }

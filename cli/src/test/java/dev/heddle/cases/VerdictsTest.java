@@ -30,6 +30,11 @@ class VerdictsTest {
     }
 
     @Test
+    void aPropertyMayNeedALockThatAWaitingThreadHolds() {
+        Bundled.of(LockedStore.class.getName()).isSilent(50);
+    }
+
+    @Test
     void anActorThatStopsItselfIsNoFault() {
         assertInstanceOf(Outcome.Violated.class, Bundled.of(StopsForGood.class.getName())
                 .replay("at 0s command c1 -> n1 go", "at 1s command c1 -> n1 go", "at 2s settle 5s"));

@@ -13,10 +13,16 @@ public final class Instructions {
 
     /** Called before a {@code synchronized} block. */
     public static void enterMonitor(Object lock) {
-        SimulatedThread thread = SimulatedThread.current();
-        if (thread != null && lock != null) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null || lock == null) {
+            return;
+        }
+        SimulatedThread thread = carrier.running;
+        if (thread != null) {
             thread.process.jvm.locks.enter(thread, lock);
             IdentityHashes.beforeLocking(lock);
+        } else if (carrier.jvm.locks.holder(lock) != null) {
+            throw new LockedStateException(carrier.jvm.locks.holder(lock));
         }
     }
 

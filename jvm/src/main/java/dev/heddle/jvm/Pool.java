@@ -92,12 +92,13 @@ public final class Pool implements Executor {
         }
     }
 
-    /** Adds a task of the running actor or thread. */
+    /** Adds a task of the running actor, or else of the node. */
     @Override
     public void execute(Runnable task) {
         Objects.requireNonNull(task, "task");
         SimulatedThread caller = SimulatedThread.current();
-        boolean own = caller != null && caller.process == process;
+        // A task is not named after a thread, which would seem to run it.
+        boolean own = caller != null && caller.process == process && !caller.isApplicationThread();
         execute(own ? caller.owner() : process.node().endpoint(), task, false);
     }
 

@@ -3,6 +3,8 @@ package dev.heddle.jvm;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -46,6 +48,29 @@ public final class WaitCalls {
         }
         Carrier carrier = Carrier.of(owner);
         return carrier == null ? owner.isAlive() : carrier.home != thread.process.jvm;
+    }
+
+    /** Keeps an observer out of the queue of a lock that a suspended thread holds. */
+    @Intercept.BeforeBody({"java.util.concurrent.locks.AbstractQueuedSynchronizer.acquireShared",
+        "java.util.concurrent.locks.AbstractQueuedSynchronizer.acquire"})
+    public static void beforeQueueing(AbstractQueuedSynchronizer lock, int count) {
+        requireFreeIfObserving(lock);
+    }
+
+    @Intercept.BeforeBody({"java.util.concurrent.locks.AbstractQueuedLongSynchronizer.acquireShared",
+        "java.util.concurrent.locks.AbstractQueuedLongSynchronizer.acquire"})
+    public static void beforeQueueing(AbstractQueuedLongSynchronizer lock, long count) {
+        requireFreeIfObserving(lock);
+    }
+
+    private static void requireFreeIfObserving(Object lock) {
+        Carrier carrier = Carrier.current();
+        if (carrier != null && carrier.running == null) {
+            SimulatedThread holder = SimulatedThread.on(DeadlockDetector.ownerOf(lock));
+            if (holder != null && holder.carrier != carrier && holder.process.jvm == carrier.jvm) {
+                throw new LockedStateException(holder);
+            }
+        }
     }
 
     @Intercept.Call(value = "jdk.internal.misc.Unsafe.unpark", by = Intercept.Callers.JDK)

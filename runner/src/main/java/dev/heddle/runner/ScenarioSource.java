@@ -70,6 +70,8 @@ public final class ScenarioSource implements TargetSource {
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException refused) {
                 throw new UsageException(refused.getMessage(), refused);
+            } else if (e.getCause() instanceof LinkageError unlinked) {
+                throw unlinked;
             }
             throw new IllegalStateException(e.getCause());
         } catch (ReflectiveOperationException e) {

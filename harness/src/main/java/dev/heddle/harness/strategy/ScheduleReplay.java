@@ -9,6 +9,7 @@ import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Match;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.ReplayableEvent;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -124,9 +125,17 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns the outcome of the replay: its divergence if there is one, otherwise the outcome of the execution. */
-    public Outcome finish(Outcome execution) {
+    public Outcome finish(Outcome execution, World world) {
         if (!(execution instanceof Outcome.Rejected)) {
             confirm();
+        }
+        Preempt missed = world.preemptions().unreached();
+        if (divergence == null && missed != null && execution instanceof Outcome.Passed) {
+            int place = events.stream().map(At::plain).toList().indexOf(missed) + 1;
+            if (place <= exact) {
+                divergence = new Divergence(place, events.get(place - 1).line(), missed.owner()
+                        + " did not get to that line; if the source has changed, correct the line number", List.of());
+            }
         }
         return divergence == null ? execution : new Outcome.Diverged(divergence);
     }

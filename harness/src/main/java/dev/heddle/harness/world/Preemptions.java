@@ -79,6 +79,11 @@ public final class Preemptions {
         beforeNanos = action instanceof Pending && !world.fairEnd().begun() ? world.nowNanos() : -1;
     }
 
+    /** Returns the first planned preemption whose place has not been reached, or null. */
+    public Preempt unreached() {
+        return planned.isEmpty() ? null : planned.get(0).event;
+    }
+
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
     public boolean arePossible() {
         return left > 0 || !planned.isEmpty();

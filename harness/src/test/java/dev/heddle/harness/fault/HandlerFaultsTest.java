@@ -2,6 +2,7 @@ package dev.heddle.harness.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -173,7 +174,14 @@ class HandlerFaultsTest {
         bench.send("n1", "n2", "a");
         ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("throw n2 during " + DELIVER)));
         bench.apply(replay.choose(bench.world));
-        replay.finish(new Outcome.Passed());
+        replay.finish(new Outcome.Passed(), bench.world);
         assertEquals(1, replay.divergence().event());
+    }
+
+    @Test
+    void strictReplayDivergesIfThePlaceOfAPreemptionIsNotReached() {
+        ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("preempt n2 at Moved.java:7")));
+        bench.apply(replay.choose(bench.world));
+        assertInstanceOf(Outcome.Diverged.class, replay.finish(new Outcome.Passed(), bench.world));
     }
 }

@@ -61,7 +61,7 @@ final class StepWords {
         effects.addAll(started(step));
         step.output().answers().forEach(a -> effects.add("answers " + a.client() + ": " + a.text()));
         if (effects.isEmpty()) {
-            effects.addAll(timers(step));
+            effects.addAll(step.output().uncaught() == null ? timers(step) : List.of("throws an exception"));
         }
         return effects.isEmpty() ? NOTHING : String.join("; ", effects);
     }

@@ -1,0 +1,10 @@
+package dev.heddle.jvm;
+
+/** Thrown in an observer, such as a property, that needs a lock of a suspended thread. An observer cannot wait. */
+public final class LockedStateException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    LockedStateException(SimulatedThread holder) {
+        super("it needs a lock that " + holder.owner() + " holds; read the state without taking that lock");
+    }
+}
