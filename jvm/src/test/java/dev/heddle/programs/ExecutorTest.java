@@ -115,8 +115,8 @@ class ExecutorTest {
                 0 boot n1
                 78000 run n1/CompletableFutureDelayScheduler start#1
                 1000000000 fire n1/CompletableFutureDelayScheduler wake-up #1
-                1000081000 run n1/CompletableFutureDelayScheduler Future#1
-                1000085000 run n1 resume#1
+                1000006000 run n1 Future#1
+                1000011000 run n1 resume#1
                 7
                 2000000000 fire n1/CompletableFutureDelayScheduler wake-up #2
                 2000003000 run n1/pool-1-thread-1 start#1
@@ -125,7 +125,7 @@ class ExecutorTest {
                 2000009000 run n1/pool-1-thread-1 resume#1
                 2000019000 run n1 resume#3
                 true
-                6000085000 fire n1/CompletableFutureDelayScheduler wake-up #3""", new Simulation(() -> {
+                6000011000 fire n1/CompletableFutureDelayScheduler wake-up #3""", new Simulation(() -> {
             ExecutorService pool = Executors.newCachedThreadPool();
             CompletableFuture<String> slow = CompletableFuture.supplyAsync(
                     () -> "slow", CompletableFuture.delayedExecutor(2, SECONDS, pool));

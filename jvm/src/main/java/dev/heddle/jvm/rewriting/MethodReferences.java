@@ -44,7 +44,7 @@ final class MethodReferences implements Opcodes {
         }
         Type result = Type.getReturnType(target.getDesc());
         // Named like a compiler's lambda, because messages show it.
-        String name = "lambda$" + caller.name.replaceAll("[<>]", "") + "$ref" + type.methods.size();
+        String name = "lambda$" + caller.name.replaceAll("^lambda\\$|[<>]", "") + "$ref" + type.methods.size();
         MethodNode lambda = new MethodNode(ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, name,
                 Type.getMethodDescriptor(result, values.toArray(Type[]::new)), null, null);
         lambda.maxLocals = values.stream().mapToInt(Type::getSize).sum();

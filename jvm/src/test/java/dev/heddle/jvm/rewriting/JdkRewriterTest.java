@@ -47,7 +47,8 @@ class JdkRewriterTest {
     private static void install(Class<?> intercepting) throws UnmodifiableClassException {
         JdkRewriter rewriter = new JdkRewriter(new Handlers(Instructions.class, List.of(intercepting)));
         InvocationHandler jvm = (proxy, method, arguments) -> switch (method.getName()) {
-            case "getAllLoadedClasses" -> new Class<?>[0];
+            case "getAllLoadedClasses" -> new Class<?>[] {Object.class};
+            case "isModifiableClass" -> true;
             case "retransformClasses" -> rewriter.transform(
                     null, "java/lang/Math", null, null, Math.class.getResourceAsStream("Math.class").readAllBytes());
             default -> null;
