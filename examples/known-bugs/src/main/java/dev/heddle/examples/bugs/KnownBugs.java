@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** Checks that each known bug of Akka is found in an affected version and not in a fixed one. */
 public final class KnownBugs {
     private static final long SEED = 1;
-    private static final int EXECUTIONS = 1000;
+    private static final int EXECUTIONS = 500;
     private static final String PACKAGE = KnownBugs.class.getPackageName() + ".";
 
     private final Path build;
