@@ -68,7 +68,8 @@ public final class InSimulatedTime implements Strategy {
     @Override
     public Action choose(World world) {
         if (strategy.atOnce()) {
-            return new At.Intervention(world.nowNanos() - World.EPOCH_NANOS, strategy.choose(world));
+            Action action = strategy.choose(world);
+            return action == null ? null : new At.Intervention(world.nowNanos() - World.EPOCH_NANOS, action);
         }
         Action next = world.time().next();
         long due = world.time().nextNanos();
