@@ -159,7 +159,8 @@ record Convergence(Duration stays) implements Invariant {
     /** Returns true if the last committed entry is of a term, or is not known because it was compacted. */
     private static boolean hasCommittedIn(long term, RaftView view) {
         long index = view.commitIndex();
-        return index > 0 && (index < view.log().firstIndex() || view.log().termAt(index) == term);
+        return index > 0 && index <= view.log().lastIndex()
+                && (index < view.log().firstIndex() || view.log().termAt(index) == term);
     }
 
     private static boolean endsInTerm(RaftLog log, long term) {
