@@ -22,6 +22,7 @@ final class BroadcastScenario {
                         .state(Broadcaster::delivered));
         return Scenario.of(nodes)
                 .clientsSend(rng -> new Broadcaster.Say("w" + rng.number()))
+                .maxCommands(10)
                 // Nodes that never crash deliver the same words.
                 .eventually("agreement", DELIVERY, s -> nodes.stream()
                         .filter(node -> s.crashes(node) == 0).map(s::of).distinct().count() <= 1)
