@@ -4,8 +4,12 @@ import dev.heddle.Heddle
 import dev.heddle.api.Scenario
 import dev.heddle.api.Scenario.node
 import java.time.Duration
+import scala.concurrent.duration.{DurationInt, FiniteDuration}
 
 class OrdersSuite extends munit.FunSuite {
+  // The first run also prepares the classes of Akka, which can exceed MUnit's 30 seconds on a busy machine.
+  override val munitTimeout: FiniteDuration = 5.minutes
+
   private def saga(remembersRefunds: Boolean): Scenario = {
     val bank = node("bank", _ => new Bank(remembersRefunds))
     val risk = node("risk", n => new Risk(n.ref("bank")))
