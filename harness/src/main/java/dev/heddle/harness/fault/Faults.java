@@ -7,6 +7,7 @@ import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
+import dev.heddle.harness.world.Postpone;
 import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
 import java.util.Collection;
@@ -42,7 +43,7 @@ public final class Faults {
             ScaleOut.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
-                    Stream.of(Command.VERB, Settle.VERB, End.VERB, Hold.VERB, Preempt.VERB),
+                    Stream.of(Command.VERB, Settle.VERB, End.VERB, Hold.VERB, Preempt.VERB, Postpone.VERB),
                     ALL.stream().flatMap(kind -> kind.verbs().stream()))
             .toList());
 

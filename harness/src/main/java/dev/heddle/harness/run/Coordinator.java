@@ -148,7 +148,7 @@ public final class Coordinator implements AutoCloseable {
                 stepsBeforeReady = steps;
             }
             // The fair end has its own limits.
-            if (!world.fairEnd().begun() && deliveriesUsedUp()) {
+            if (system.isFinished() || !world.fairEnd().begun() && deliveriesUsedUp()) {
                 return ended(steps, strategy);
             }
             action = strategy.choose(world);

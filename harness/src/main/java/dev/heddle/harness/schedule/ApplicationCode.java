@@ -5,10 +5,11 @@ import java.util.List;
 /** The packages of libraries and of Heddle. All other classes belong to the application. */
 public final class ApplicationCode {
     private static final List<String> LIBRARIES =
-            List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.");
+            List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.", "org.junit.",
+                    "org.scalatest.", "munit.");
     private static final List<String> HEDDLE = List.of(
             "org.aspectj.", "dev.heddle.harness.", "dev.heddle.jvm.", "dev.heddle.loading.",
-            "dev.heddle.akka.", "dev.heddle.aspects.", "dev.heddle.api.");
+            "dev.heddle.akka.", "dev.heddle.aspects.", "dev.heddle.api.", "dev.heddle.frameworks.");
 
     private ApplicationCode() {}
 

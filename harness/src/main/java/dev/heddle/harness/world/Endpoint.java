@@ -1,6 +1,8 @@
 package dev.heddle.harness.world;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The sender or receiver of messages: an actor ({@code n1}, {@code n1/worker}) or a client. */
 public final class Endpoint {
@@ -10,6 +12,10 @@ public final class Endpoint {
     private final Node node;
     private final int id;
     private Channel[] outgoing = NONE;
+    private Map<String, int[]> counts;
+
+    /** The number of steps in which the actor has run. */
+    int steps;
     /** The time until which the actor gets no thread. */
     long heldUntilNanos;
     /** Counts all timers that the actor ever armed. */
@@ -41,6 +47,17 @@ public final class Endpoint {
     /** Returns the channel to another endpoint, or null if none was used yet. */
     public Channel channelTo(Endpoint to) {
         return to.id < outgoing.length ? outgoing[to.id] : null;
+    }
+
+    /** Counts an occurrence of a label or a place, and returns its number from 1. */
+    int count(String key) {
+        counts = counts == null ? new HashMap<>() : counts;
+        int[] count = counts.get(key);
+        if (count == null) {
+            count = new int[1];
+            counts.put(key, count);
+        }
+        return ++count[0];
     }
 
     void connect(Channel channel) {

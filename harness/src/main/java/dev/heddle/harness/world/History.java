@@ -11,6 +11,8 @@ public final class History {
     private final ArrayList<Response> responses = new ArrayList<>();
     /** The number of messages, timers and tasks created before the current step. */
     private int createdBeforeStep;
+    private int size;
+    private boolean forgets;
     private long steps;
     private Action current;
     private boolean currentIsChosen;
@@ -20,11 +22,25 @@ public final class History {
         created.clear();
         responses.clear();
         createdBeforeStep = 0;
+        size = 0;
+        forgets = false;
+    }
+
+    /**
+     * Keeps no further messages, timers and tasks in this execution, so that it can have millions of steps. Their
+     * causes and occurrences are then unknown, and the execution cannot be recorded.
+     */
+    public void forget() {
+        forgets = true;
+    }
+
+    boolean forgets() {
+        return forgets;
     }
 
     /** @param chosen false for a step that a fixed rule determined */
     void performed(Action action, boolean chosen) {
-        createdBeforeStep = created.size();
+        createdBeforeStep = size;
         steps++;
         current = action;
         currentIsChosen = chosen;
@@ -34,7 +50,7 @@ public final class History {
     }
 
     /** Returns a number that changes with each step. */
-    long steps() {
+    public long steps() {
         return steps;
     }
 
@@ -67,12 +83,15 @@ public final class History {
     }
 
     void created(Pending pending) {
-        created.add(pending);
+        size++;
+        if (!forgets) {
+            created.add(pending);
+        }
     }
 
     /** Returns the number of messages, timers and tasks that the current step has created. */
-    int createdInStep() {
-        return created.size() - createdBeforeStep;
+    public int createdInStep() {
+        return size - createdBeforeStep;
     }
 
     void responded(Response response) {
@@ -81,7 +100,7 @@ public final class History {
 
     /** Returns the number of messages, timers and tasks created so far. */
     public int size() {
-        return created.size();
+        return size;
     }
 
     /** Returns the chosen actions in order, without the steps of the fair end. */

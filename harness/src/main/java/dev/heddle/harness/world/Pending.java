@@ -32,6 +32,12 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** True once this event has been counted as a delivery. */
     boolean delivered;
 
+    /** The name of this event in the fixed order, or null. */
+    StepId id;
+
+    /** True once this event has been given a turn in the fixed order. */
+    boolean wasReady;
+
     Pending(Endpoint receiver) {
         this.receiver = receiver;
     }
@@ -114,6 +120,16 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
             end++;
         }
         return whole.substring(0, end);
+    }
+
+    /** Returns a word for the {@link StepId}. Unlike {@link #kind}, it never runs code of the application. */
+    public String label() {
+        return this instanceof Timer ? "timer" : "message";
+    }
+
+    /** Returns the name of this event in the {@linkplain Deviations fixed order}, or null in other orders. */
+    public final StepId id() {
+        return id;
     }
 
     /** Returns true if this message, timer or task is part of the execution's history. */

@@ -161,7 +161,8 @@ final class PendingEvents {
             throw new PowerLoss();
         }
         pending.serial = history.size();
-        pending.cause = context.handled();
+        pending.cause = history.forgets() ? null : context.handled();
+        pending.previous = history.forgets() ? null : pending.previous;
         history.created(pending);
     }
 }

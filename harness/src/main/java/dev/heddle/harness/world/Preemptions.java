@@ -86,7 +86,7 @@ public final class Preemptions {
 
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
     public boolean arePossible() {
-        return left > 0 || !planned.isEmpty();
+        return left > 0 || !planned.isEmpty() || world.deviations().needOperations();
     }
 
     /**
@@ -96,7 +96,9 @@ public final class Preemptions {
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */
     public boolean reach(Endpoint owner, String place, boolean shared, BooleanSupplier canStop) {
-        if (isPlanned(owner, place)) {
+        if (world.deviations().preempts(owner, place, shared, canStop)) {
+            return true;
+        } else if (isPlanned(owner, place)) {
             return canStop.getAsBoolean();
         } else if (left == 0 || beforeNanos < 0) {
             return false;

@@ -49,6 +49,9 @@ public final class SimulatedTime extends TimeModel {
     private Pending next;
     private long nextNanos;
 
+    /** The result of {@link #firstTimer()}. It is unknown if it is null or no longer armed. */
+    private Timer firstTimer;
+
     /** The latencies from one node, or from all clients, to another node in one execution. */
     private static final class Link {
         long seed;
@@ -80,6 +83,7 @@ public final class SimulatedTime extends TimeModel {
         holds = 0;
         lossless = false;
         usesServices = false;
+        firstTimer = null;
         known = false;
     }
 
@@ -171,6 +175,7 @@ public final class SimulatedTime extends TimeModel {
     public void pause(Node node, long untilNanos) {
         node.pausedUntilNanos = Math.max(node.pausedUntilNanos, untilNanos);
         node.wasPaused = true;
+        firstTimer = null;
     }
 
     /** Returns true if any node has called a database or service in this execution. */
@@ -196,6 +201,7 @@ public final class SimulatedTime extends TimeModel {
             }
         }
         lossless = true;
+        firstTimer = null;
     }
 
     @Override
@@ -216,6 +222,13 @@ public final class SimulatedTime extends TimeModel {
 
     @Override
     void ready(Pending pending) {
+        long due = context.deviations().areEnabled()
+                ? context.deviations().turnNanos(pending, context.nowNanos())
+                : drawTurnNanos(pending);
+        pending.dueNanos = Math.max(due, pending.receiver().heldUntilNanos);
+    }
+
+    private long drawTurnNanos(Pending pending) {
         Node node = pending.receiver().node();
         Link link = link(node, node);
         long now = context.nowNanos();
@@ -234,7 +247,7 @@ public final class SimulatedTime extends TimeModel {
             node.busyUntilNanos = Math.max(node.busyUntilNanos, now + wait);
             nanos += wait;
         }
-        pending.dueNanos = Math.max(now + nanos, pending.receiver().heldUntilNanos);
+        return now + nanos;
     }
 
     /** Returns the wait for a thread, in whole microseconds. An actor's messages and tasks have separate priorities. */
@@ -279,8 +292,13 @@ public final class SimulatedTime extends TimeModel {
     @Override
     void arm(Timer timer) {
         timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS_PER_MICRO);
-        if (!timer.isExact()) {
+        if (context.deviations().areEnabled()) {
+            timer.dueNanos += context.deviations().latenessNanos(timer);
+        } else if (!timer.isExact()) {
             timer.dueNanos += waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
+        }
+        if (firstTimer != null && firstTimer.armed()) {
+            firstTimer = (Timer) earlier(firstTimer, timer);
         }
     }
 
@@ -336,11 +354,20 @@ public final class SimulatedTime extends TimeModel {
         for (int i = 0; i < ready.size(); i++) {
             first = earlier(first, ready.get(i));
         }
-        for (int i = 0; i < timers.size(); i++) {
-            first = earlier(first, timers.get(i));
-        }
+        first = firstTimer() == null ? first : earlier(first, firstTimer());
         next = first;
         nextNanos = first == null ? Long.MAX_VALUE : Math.max(context.nowNanos(), dueNanos(first));
+    }
+
+    /** Returns the armed timer that is due first, or null. */
+    public Pending firstTimer() {
+        if (firstTimer == null || !firstTimer.armed()) {
+            firstTimer = null;
+            for (int i = 0; i < timers.size(); i++) {
+                firstTimer = (Timer) earlier(firstTimer, timers.get(i));
+            }
+        }
+        return firstTimer;
     }
 
     /** Returns the event that is due first; {@code a} may be null. */

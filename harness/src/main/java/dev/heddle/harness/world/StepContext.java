@@ -19,6 +19,7 @@ final class StepContext {
     private final boolean simulated;
     private final NodeRandom ownerless = new NodeRandom();
     private final ExecutionThreads threads = new ExecutionThreads();
+    private final Deviations deviations = new Deviations();
     private long nowNanos;
     private long deliveries;
     private long deliveriesBefore;
@@ -34,6 +35,7 @@ final class StepContext {
     /** Resets everything for a new execution. */
     void reset(long seed) {
         ownerless.reset(seed, NOBODY, 0);
+        deviations.clear();
         nowNanos = World.EPOCH_NANOS;
         deliveries = 0;
         deliveriesBefore = 0;
@@ -55,6 +57,7 @@ final class StepContext {
      * @param pending the message, timer or task that it handles, or null
      */
     void begin(Endpoint receiver, Pending pending) {
+        receiver.steps++;
         running = receiver;
         handled = pending;
         acted(receiver.node());
@@ -116,6 +119,10 @@ final class StepContext {
         return nowNanos;
     }
 
+    Deviations deviations() {
+        return deviations;
+    }
+
     ExecutionThreads threads() {
         return threads;
     }
@@ -128,6 +135,10 @@ final class StepContext {
     /** Returns the random numbers for the running code. */
     NodeRandom random() {
         NodeRandom random = running == null || running.node() == null ? ownerless : running.node().random();
+        if (deviations.areEnabled() && running != null) {
+            // A deviation shifts all later times, but should not change the numbers that an actor draws.
+            return random.at((long) running.name().hashCode() << Integer.SIZE | running.steps);
+        }
         return simulated ? random.at(nowNanos) : random;
     }
 }

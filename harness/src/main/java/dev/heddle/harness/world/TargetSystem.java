@@ -15,6 +15,11 @@ public interface TargetSystem extends AutoCloseable {
     /** Ends the code of a node that waits or is preempted. The node is already marked as down. */
     default void abandon(Node node) {}
 
+    /** Returns true if the system has done all its work, even though timers may still be armed. */
+    default boolean isFinished() {
+        return false;
+    }
+
     /** Returns true while a handler or a task waits without a timeout. */
     default boolean isStuck() {
         return false;

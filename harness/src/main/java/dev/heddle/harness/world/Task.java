@@ -23,6 +23,13 @@ public abstract non-sealed class Task extends Pending {
         return false;
     }
 
+    /** Returns the first word of the task's text. */
+    @Override
+    public String label() {
+        int space = text().indexOf(' ');
+        return space < 0 ? text() : text().substring(0, space);
+    }
+
     @Override
     public final Event toEvent() {
         return new Run(owner().name(), text(), occurrence());

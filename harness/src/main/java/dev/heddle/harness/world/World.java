@@ -121,6 +121,10 @@ public final class World implements Cluster {
         return context.threads();
     }
 
+    public Deviations deviations() {
+        return context.deviations();
+    }
+
     public Preemptions preemptions() {
         return preemptions;
     }

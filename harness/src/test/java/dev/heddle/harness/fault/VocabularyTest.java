@@ -14,8 +14,10 @@ import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
+import dev.heddle.harness.world.Postpone;
 import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
+import dev.heddle.harness.world.StepId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,6 +64,7 @@ class VocabularyTest {
             new Delay("n1", "n2", 4_200_000),
             new Pause("n1", 37),
             new Hold("n1/worker", 5),
+            new Postpone(new StepId("n1/worker", "start", 2), 40),
             new Preempt("n1/cache", "Cache.java:41", 1),
             new Preempt("n1", "Cache.java:41", 3),
             new At(2_000_000, new Preempt("n1", "Cache.java:41", 1)),

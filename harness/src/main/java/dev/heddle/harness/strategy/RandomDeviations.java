@@ -1,0 +1,224 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.random.LogUniform;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.world.Deviations;
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.Resumption;
+import dev.heddle.harness.world.SimulatedTime;
+import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.world.World;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntSupplier;
+
+/**
+ * Draws the {@link Deviations} of one execution of a test class.
+ *
+ * <p>Each test gets its own mix, as in swarm testing (Groce et al., ISSTA 2012), of:
+ *
+ * <ul>
+ * <li>stalls of single steps. A stall that begins during another is much shorter, so that one actor falls far behind
+ *     all others, like the thread of the lowest priority in PCT (Burckhardt et al., ASPLOS 2010);
+ * <li>actors that are always a little slow;
+ * <li>steps that wait until a timer has fired, and timers that are late;
+ * <li>preemptions, mostly at shared memory and after sends;
+ * <li>a test thread that lets others run after each send.
+ * </ul>
+ *
+ * <p>The waits are those of a busy machine. Their sum is limited, so that they do not use up a test's timeouts.
+ */
+public final class RandomDeviations implements Deviations.Chooser {
+    private static final int NANOS_PER_MICRO = 1_000;
+
+    /** The shares of the tests that have slow actors, preemptions, and a thread that yields after its sends. */
+    private static final double WITH_SLOW_ACTORS = 0.3;
+    private static final double WITH_PREEMPTIONS = 0.8;
+    private static final double WITH_YIELDS = 0.75;
+
+    /** Each test draws its probabilities from these ranges. */
+    private static final LogUniform STALL = new LogUniform(0.12, 0.55);
+    private static final LogUniform SLOW_ACTOR = new LogUniform(0.2, 0.6);
+    private static final LogUniform AFTER_TIMER = new LogUniform(0.02, 0.6);
+    private static final LogUniform PREEMPTION = new LogUniform(0.2, 0.7);
+
+    /** Each test draws its longest stall from this range. Short stalls let a long test have many. */
+    private static final LogUniform STALL_MICROS = new LogUniform(500, SimulatedTime.STALL_NANOS / NANOS_PER_MICRO);
+    private static final LogUniform SLOW_MICROS = new LogUniform(20, 500);
+    private static final LogUniform MICROS_AFTER_TIMER = new LogUniform(1, 100);
+
+    /** The length of a stall within another, as a share of the rest of the other. */
+    private static final LogUniform NESTED_SHARE = new LogUniform(0.02, 0.2);
+
+    /** The factors by which stalls and preemptions are rarer in the library's own code, and at unshared memory. */
+    private static final double LIBRARY_FACTOR = 0.25;
+    private static final double UNSHARED_FACTOR = 0.15;
+
+    /** The factor for a step of the library that the application has caused, such as a write to a journal. */
+    private static final double EFFECT_FACTOR = 0.6;
+
+    /** The factor by which a stall makes the next of its actor rarer, and a preemption the next at its place. */
+    private static final double DECAY = 0.7;
+
+    /** The number of sends of a test after which its thread no longer yields. */
+    private static final int MAX_YIELDS = 500;
+
+    /** The sum of waits above which further waits become rare. */
+    private static final double TOLERATED_NANOS = 40e6;
+
+    /** The share of the time without waits that is subtracted from that sum. */
+    private static final double RECOVERY = 0.1;
+
+    private final World world;
+    private final long seed;
+    private final IntSupplier test;
+
+    /** The factors for the actors that have stalled, and the places at which code was preempted, in this test. */
+    private final Map<String, Double> decays = new HashMap<>();
+
+    /** The serial numbers of the application's steps and of their effects. */
+    private final BitSet ofApplication = new BitSet();
+    private int drawnFor = -1;
+    private Rng rng;
+    private long priorities;
+    private double stall;
+    private double longestMicros;
+    private double slowActor;
+    private double afterTimer;
+    private double preemption;
+    private int yields;
+
+    /** True if the next resumption is that of a thread that only yields. */
+    private boolean yielding;
+
+    private long stallEndNanos;
+    private double waitedNanos;
+    private long waitsUntilNanos;
+
+    /** The number of messages, timers and tasks at the last operation. */
+    private int created;
+
+    /** @param test returns a number that changes when the next test begins */
+    public RandomDeviations(World world, long seed, IntSupplier test) {
+        this.world = world;
+        this.seed = seed;
+        this.test = test;
+    }
+
+    private void drawMix() {
+        if (drawnFor != test.getAsInt()) {
+            drawnFor = test.getAsInt();
+            rng = Rng.ofExecution(seed, drawnFor);
+            priorities = rng.nextLong();
+            stall = STALL.next(rng);
+            longestMicros = STALL_MICROS.next(rng);
+            slowActor = rng.chance(WITH_SLOW_ACTORS) ? SLOW_ACTOR.next(rng) : 0;
+            afterTimer = AFTER_TIMER.next(rng);
+            preemption = rng.chance(WITH_PREEMPTIONS) ? PREEMPTION.next(rng) : 0;
+            yields = rng.chance(WITH_YIELDS) ? MAX_YIELDS : 0;
+            stallEndNanos = 0;
+            waitedNanos = 0;
+            waitsUntilNanos = world.nowNanos();
+            decays.clear();
+        }
+    }
+
+    @Override
+    public int postponement(Pending pending) {
+        drawMix();
+        if (pending instanceof Timer timer && timer.armed()) {
+            return rng.chance(stall * LIBRARY_FACTOR) ? (int) (longestMicros * rng.nextDouble()) : 0;
+        }
+        int micros = (int) wantedMicros(pending);
+        return micros > 0 && isTolerated(micros) ? micros : 0;
+    }
+
+    private double wantedMicros(Pending pending) {
+        if (pending instanceof Resumption) {
+            return yielding ? 0 : SLOW_MICROS.next(rng);
+        }
+        // The futures of an actor run independently of its mailbox, so they count as another actor.
+        String actor = pending.receiver().name() + (pending.label().equals("Future") ? " Future" : "");
+        boolean routine = pending.isInternal() || pending.label().equals(Deviations.RESUME);
+        Pending cause = world.port().handled();
+        boolean followsApplication = !routine || cause != null && ofApplication.get((int) cause.serial());
+        ofApplication.set((int) pending.serial(), followsApplication);
+        if (strikes(actor, stall * (!routine ? 1 : followsApplication ? EFFECT_FACTOR : LIBRARY_FACTOR))) {
+            return stallMicros(!followsApplication);
+        }
+        long untilTimer = nanosUntilTimer();
+        if (untilTimer <= SimulatedTime.STALL_NANOS && rng.chance(afterTimer)) {
+            return (double) untilTimer / NANOS_PER_MICRO + MICROS_AFTER_TIMER.next(rng);
+        }
+        Rng priority = Rng.ofExecution(priorities, actor.hashCode());
+        return priority.chance(slowActor) ? SLOW_MICROS.next(priority) * (0.5 + rng.nextDouble()) : 0;
+    }
+
+    /** @param background true for a step that has nothing to do with the test, whose stall must not shorten others */
+    private double stallMicros(boolean background) {
+        double rest = (double) (stallEndNanos - world.nowNanos()) / NANOS_PER_MICRO;
+        if (rest > longestMicros / 10) {
+            return rest * NESTED_SHARE.next(rng);
+        }
+        double micros = longestMicros * (1 + rng.nextDouble()) / 2;
+        stallEndNanos = background ? stallEndNanos : world.nowNanos() + (long) micros * NANOS_PER_MICRO;
+        return micros;
+    }
+
+    /** Returns true with a probability that falls each time that it has returned true for the same key. */
+    private boolean strikes(String key, double probability) {
+        boolean strikes = rng.chance(probability) && rng.chance(decays.getOrDefault(key, 1.0));
+        if (strikes) {
+            decays.put(key, decays.getOrDefault(key, 1.0) * DECAY);
+        }
+        return strikes;
+    }
+
+    private long nanosUntilTimer() {
+        Pending first = world.time().firstTimer();
+        return first == null ? Long.MAX_VALUE : Math.max(0, SimulatedTime.dueNanos(first) - world.nowNanos());
+    }
+
+    /** Decides if a wait happens, and adds it to the sum. Waits that overlap count once. */
+    private boolean isTolerated(int micros) {
+        long now = world.nowNanos();
+        if (now > waitsUntilNanos) {
+            waitedNanos = Math.max(0, waitedNanos - (now - waitsUntilNanos) * RECOVERY);
+            waitsUntilNanos = now;
+        }
+        long added = Math.max(0, now + (long) micros * NANOS_PER_MICRO - waitsUntilNanos);
+        double room = TOLERATED_NANOS / Math.max(TOLERATED_NANOS, waitedNanos);
+        boolean tolerated = added == 0 || rng.chance(room * room * room * room);
+        if (tolerated) {
+            waitedNanos += added;
+            waitsUntilNanos += added;
+        }
+        return tolerated;
+    }
+
+    @Override
+    public boolean preempts(String place, boolean shared) {
+        drawMix();
+        if (place.equals(Deviations.AFTER_SEND)) {
+            Endpoint running = world.port().running();
+            yielding = TestProgram.isTestThread(running.name()) && !world.ready().isEmpty() && yields-- > 0;
+            Pending handled = world.port().handled();
+            double factor = handled == null || !ofApplication.get((int) handled.serial())
+                    ? LIBRARY_FACTOR * UNSHARED_FACTOR
+                    : handled.isInternal() ? LIBRARY_FACTOR : EFFECT_FACTOR;
+            return yielding || preempts(running.name() + " " + place, factor);
+        }
+        boolean afterEffect = world.history().size() != created && world.history().createdInStep() > 0;
+        created = world.history().size();
+        yielding = false;
+        return preempts(place, afterEffect || shared ? 1 : UNSHARED_FACTOR);
+    }
+
+    private boolean preempts(String key, double factor) {
+        return preemption > 0 && strikes(key, preemption * factor)
+                && (!world.ready().isEmpty() || nanosUntilTimer() <= SimulatedTime.STALL_NANOS);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.heddle.harness.suite;
+
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Tests as the program of a simulated JVM. It serves one execution at a time. */
+public final class TestProgram {
+    /** The name of the only node, and of the thread that runs the tests. */
+    public static final String NODE = "test";
+
+    private final Class<?> type;
+    private final TestFramework framework;
+    private final TestSelection selection;
+    private final Predicate<String> application;
+    private TestProgress progress = new TestProgress(() -> 0);
+
+    /** @param application accepts the names of the user's own classes */
+    public TestProgram(Class<?> type, TestFramework framework, TestSelection selection, Predicate<String> application) {
+        this.type = type;
+        this.framework = framework;
+        this.selection = selection;
+        this.application = application;
+    }
+
+    /** Returns true for the thread that runs the tests, and for the threads in which JUnit runs one with a timeout. */
+    public static boolean isTestThread(String owner) {
+        return owner.equals(NODE) || owner.startsWith(NODE + "/Time-limited_test")
+                || owner.startsWith(NODE + "/junit-timeout-thread");
+    }
+
+    public ClassLoader loader() {
+        return type.getClassLoader();
+    }
+
+    /** Begins an execution, and returns its progress. */
+    public TestProgress begin(LongSupplier step) {
+        progress = new TestProgress(step);
+        return progress;
+    }
+
+    /** Returns the progress of the latest execution. */
+    public TestProgress progress() {
+        return progress;
+    }
+
+    /** Runs the tests on the calling thread. */
+    public void run() {
+        if (selection.tests().equals(List.of(TestSelection.LIST))) {
+            framework.list(type, progress);
+        } else {
+            framework.run(type, selection, progress);
+        }
+    }
+
+    /** Returns the innermost line of the user's code in a stack, as {@code RoomsTest.java:38}, or an empty text. */
+    public String place(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .filter(frame -> frame.getLineNumber() > 0 && application.test(frame.getClassName()))
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .findFirst().orElse("");
+    }
+
+    /** Returns the description of an exception that has failed a test. */
+    public TestFailure failure(Throwable thrown) {
+        return TestFailure.of(thrown, this::place);
+    }
+
+    /** Returns the invariant that a test does not fail. */
+    public Invariant passes(String test) {
+        return new Invariant() {
+            @Override
+            public String id() {
+                return TestFailure.INVARIANT;
+            }
+
+            @Override
+            public Monitor newMonitor() {
+                return (cluster, acted) -> {
+                    TestResult result = progress.results().get(test);
+                    return result == null || result.status() != TestResult.Status.FAILED
+                            ? null
+                            : failure(result.thrown()).violation();
+                };
+            }
+        };
+    }
+}

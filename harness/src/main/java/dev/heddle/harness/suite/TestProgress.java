@@ -1,0 +1,136 @@
+package dev.heddle.harness.suite;
+
+import dev.heddle.harness.world.UncontrolledBehavior;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/** The tests of a class in one execution: those that are planned, the running test, and the results so far. */
+public final class TestProgress {
+    /** The name under which a failure of the whole class is reported, such as one of its set-up. */
+    public static final String FIXTURE = "(fixture)";
+
+    private final LongSupplier step;
+    private final Set<String> planned = new LinkedHashSet<>();
+    private final Map<String, TestResult> results = new LinkedHashMap<>();
+    private final List<Caught> caught = new ArrayList<>();
+    private String running;
+    private long firstStep;
+    private int count;
+    private UncontrolledBehavior uncontrolled;
+    private Throwable hang;
+    private boolean complete;
+
+    /** True once the results are final. A thread that was given up as hanging may still report some. */
+    private volatile boolean over;
+
+    private record Caught(Throwable thrown, long step) {}
+
+    /** @param step returns the number of the current step */
+    public TestProgress(LongSupplier step) {
+        this.step = step;
+        firstStep = step.getAsLong();
+    }
+
+    // ---- called by frameworks ----
+
+    /** Reports a test that is going to run. Not every framework knows its tests in advance. */
+    public void planned(String test) {
+        planned.add(test);
+    }
+
+    /** Reports the beginning of a test. Not every framework does so. */
+    public void started(String test) {
+        running = test;
+        firstStep = step.getAsLong();
+    }
+
+    /** @param thrown the reason of a failure or a skip, or null */
+    public void finished(String test, TestResult.Status status, Throwable thrown) {
+        if (over) {
+            return;
+        }
+        Throwable reason = hang != null ? hang : thrown;
+        TestResult.Status actual = uncontrolled != null ? TestResult.Status.REJECTED
+                : hang != null ? TestResult.Status.FAILED : status;
+        results.merge(test, new TestResult(actual, reason, uncontrolled, firstStep, stepOf(reason)),
+                (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
+        running = null;
+        uncontrolled = null;
+        hang = null;
+        caught.clear();
+        firstStep = step.getAsLong();
+        count++;
+    }
+
+    private long stepOf(Throwable thrown) {
+        return caught.stream().filter(one -> one.thrown == thrown).mapToLong(Caught::step).findFirst()
+                .orElseGet(step);
+    }
+
+    // ---- called by the simulation ----
+
+    /** Reports that code has caught an exception. The first catch tells in which step a test has failed. */
+    public void caught(Throwable thrown) {
+        caught.add(new Caught(thrown, step.getAsLong()));
+    }
+
+    /** Rejects the test that finishes next. */
+    public void refused(UncontrolledBehavior behavior) {
+        uncontrolled = uncontrolled == null ? behavior : uncontrolled;
+    }
+
+    /** Fails the test that finishes next, because it would never have ended by itself. */
+    public void hangs(Throwable where) {
+        hang = where;
+        caught(where);
+    }
+
+    /** Ends an execution that cannot go on. Rejects the running test, unless the cause has rejected one already. */
+    public void abandoned(UncontrolledBehavior behavior) {
+        if (results.values().stream().noneMatch(result -> result.status() == TestResult.Status.REJECTED)) {
+            refused(behavior);
+        }
+        ended(false);
+    }
+
+    /**
+     * Reports the end of the execution. A rejection or hang that is left belongs to the running test.
+     *
+     * @param returned true if the framework has run all tests
+     */
+    public void ended(boolean returned) {
+        complete = returned;
+        if (uncontrolled != null || hang != null) {
+            finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, null);
+        }
+        over = true;
+    }
+
+    // ---- results ----
+
+    /** Returns true if the framework has run all tests. */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    /** Returns the number of results that were reported. */
+    public int count() {
+        return count;
+    }
+
+    /** Returns the names of the planned tests, in order. */
+    public List<String> planned() {
+        return List.copyOf(planned);
+    }
+
+    /** Returns the results by the names of their tests, in the order in which the tests ran. */
+    public Map<String, TestResult> results() {
+        return Collections.unmodifiableMap(results);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.heddle.harness.suite;
+
+import dev.heddle.harness.world.UncontrolledBehavior;
+
+/**
+ * The result of one test in one execution.
+ *
+ * @param thrown the reason why the test has failed or was skipped, or null
+ * @param uncontrolled the reason why the test was rejected, or null
+ * @param firstStep the {@linkplain History#steps step} in which the test began
+ * @param lastStep the step in which the test threw its exception, or else ended
+ */
+public record TestResult(
+        Status status, Throwable thrown, UncontrolledBehavior uncontrolled, long firstStep, long lastStep) {
+    /** The ways in which a test can end. If a test reports two results, the one that is declared later here wins. */
+    public enum Status { SKIPPED, PASSED, FAILED, REJECTED }
+}

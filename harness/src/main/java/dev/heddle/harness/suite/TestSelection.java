@@ -1,0 +1,48 @@
+package dev.heddle.harness.suite;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Some tests of one class.
+ *
+ * <p>A test has the name of its method, or its text in frameworks such as ScalaTest. The name of a test in a nested
+ * class begins with that class, and the name of one invocation ends with its number: {@code WhenEmpty.pops[2]}.
+ *
+ * @param tests the names of the tests; empty for all
+ */
+public record TestSelection(String className, List<String> tests) {
+    private static final Pattern INVOCATION = Pattern.compile("^\\[\\d+]\\.|\\[.*?](?=$|[.\\[])", Pattern.DOTALL);
+
+    /** The name that selects no test, and only asks the framework for the names of all. */
+    public static final String LIST = "(list)";
+
+    public TestSelection {
+        tests = List.copyOf(tests);
+    }
+
+    /** Parses {@code CLASS} or {@code CLASS#TEST}. */
+    public static TestSelection parse(String name) {
+        String[] parts = name.split("#", 2);
+        return new TestSelection(parts[0], parts.length == 1 ? List.of() : List.of(parts[1]));
+    }
+
+    /**
+     * Returns true if a test is selected. Selecting a method selects all its invocations, and selecting an invocation
+     * also selects its method.
+     */
+    public boolean includes(String test) {
+        return tests.isEmpty() || tests.contains(test) || tests.contains(method(test))
+                || tests.stream().map(TestSelection::method).anyMatch(test::equals);
+    }
+
+    /** Returns the name of a test without the numbers of its invocation. */
+    public static String method(String test) {
+        return INVOCATION.matcher(test).replaceAll("");
+    }
+
+    /** Returns other tests of the same class. */
+    public TestSelection with(List<String> others) {
+        return new TestSelection(className, others);
+    }
+}
