@@ -35,7 +35,7 @@ public final class ClockCalls {
     private static long wallNanos(Carrier carrier) {
         carrier.dependsOnProcess();
         if (carrier.running != null) {
-            carrier.running.spinning.poll(Spinning.CLOCK);
+            carrier.running.spinning.readsClock();
         }
         return carrier.process().wallNanos();
     }

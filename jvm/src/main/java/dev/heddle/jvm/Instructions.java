@@ -56,6 +56,10 @@ public final class Instructions {
         if (thrown instanceof PowerLoss crash) {
             throw crash;
         }
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && thread.process.onCatch != null) {
+            thread.process.onCatch.accept(thrown);
+        }
     }
 
     /** Called before an operation by which a loop may be waiting for another thread. */

@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -22,9 +23,18 @@ public final class OutsideCalls {
      */
     static Error refusal(String what, String remedy) {
         SimulatedThread thread = SimulatedThread.current();
-        return thread != null
-                ? thread.refuse(what, remedy)
-                : HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
+        if (thread != null) {
+            return thread.refuse(what, remedy);
+        }
+        Carrier carrier = Carrier.current();
+        SimulatedThread initializing = carrier == null || carrier.initializers == 0 ? null : carrier.beforeInitializers;
+        if (initializing != null && initializing.process.onRefusal != null) {
+            // The class stays broken for all processes, so this execution must not go on either.
+            Error error = initializing.refuse(what, remedy);
+            carrier.jvm.port.uncontrolled(new UncontrolledBehavior(error.getMessage(), remedy, error));
+            return error;
+        }
+        return HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
     }
 
     /**

@@ -28,8 +28,10 @@ final class SharedAccesses {
         this.preemptions = preemptions;
     }
 
-    void reset() {
-        variables.clear();
+    /** @param remember true to keep knowing which variables are shared */
+    void reset(boolean remember) {
+        variables.values().removeIf(variable -> !remember || !variable.shared);
+        variables.values().forEach(variable -> variable.object = variable.by = null);
         concurrent = false;
         update();
     }

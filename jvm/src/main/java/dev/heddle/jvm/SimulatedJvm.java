@@ -147,6 +147,14 @@ public final class SimulatedJvm {
         }
     }
 
+    /** Runs code without a result as an observer. */
+    public void runObserving(Runnable code) {
+        observe(() -> {
+            code.run();
+            return null;
+        });
+    }
+
     /** Returns true while a job of a {@link Pool} waits without a timeout. */
     public boolean isStuck() {
         return suspended.stream().anyMatch(thread -> thread.pool != null && thread.waitsForever());
@@ -196,7 +204,8 @@ public final class SimulatedJvm {
      */
     public void reset(StaticState statics) {
         backlog.clear();
-        accesses.reset();
+        // An execution that lists all its deviations can be repeated without knowing the executions before it.
+        accesses.reset(world.deviations().areEnabled());
         background.statics = statics;
         observed = background;
     }

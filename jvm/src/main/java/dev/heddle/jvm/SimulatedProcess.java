@@ -3,11 +3,13 @@ package dev.heddle.jvm;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
@@ -18,6 +20,8 @@ public final class SimulatedProcess {
     StaticState statics;
     Thread.UncaughtExceptionHandler defaultHandler;
     ExitHandler onExit;
+    Consumer<UncontrolledBehavior> onRefusal;
+    Consumer<Throwable> onCatch;
     private final Node node;
     private final int incarnation;
     private final Workers workers = new Workers(this, "main");
@@ -74,6 +78,19 @@ public final class SimulatedProcess {
      */
     public void onExit(ExitHandler handler) {
         onExit = handler;
+    }
+
+    /**
+     * Passes everything that cannot be controlled to a handler, and lets the process go on: the refused call throws an
+     * ordinary error. Without a handler, a refusal ends the execution.
+     */
+    public void onRefusal(Consumer<UncontrolledBehavior> handler) {
+        onRefusal = handler;
+    }
+
+    /** Reports each exception that reaches a {@code finally} block, or a {@code catch} block for all exceptions. */
+    public void onCatch(Consumer<Throwable> listener) {
+        onCatch = listener;
     }
 
     /**

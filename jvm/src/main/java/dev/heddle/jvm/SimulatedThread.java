@@ -3,6 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.Deviations;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Pending;
@@ -197,7 +198,12 @@ public final class SimulatedThread {
         Endpoint culprit = owner != null ? owner : process.jvm.port.running();
         if (process.isAlive() && (culprit == null || culprit.node().up())) {
             String line = (culprit == null ? "the actor system" : culprit.name()) + " " + what + Frames.caller();
-            process.jvm.port.uncontrolled(new UncontrolledBehavior(line, remedy, new IllegalStateException(line)));
+            UncontrolledBehavior behavior = new UncontrolledBehavior(line, remedy, new IllegalStateException(line));
+            if (process.onRefusal != null) {
+                process.onRefusal.accept(behavior);
+                return new Error(line);
+            }
+            process.jvm.port.uncontrolled(behavior);
         }
         return new PowerLoss();
     }
@@ -242,7 +248,7 @@ public final class SimulatedThread {
             timeout = null;
         }
         state = State.READY;
-        process.jvm.port.ready(new NamedTask(owner, "resume", false), this::resume);
+        process.jvm.port.ready(new NamedTask(owner, Deviations.RESUME, false), this::resume);
     }
 
     /** Called when the timer of a wait fires. */

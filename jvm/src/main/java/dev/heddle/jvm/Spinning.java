@@ -9,8 +9,13 @@ import java.util.concurrent.TimeUnit;
 final class Spinning {
     /** The number of polls after which the thread pauses. */
     private static final int POLLS_PER_PAUSE = 10_000;
-    /** A reading of the clock counts as this many polls. */
-    static final int CLOCK = 10;
+    /**
+     * A reading of the clock counts as this many polls. It counts as more in a loop that has paused several times,
+     * because such a loop probably waits for a deadline, and would otherwise need a million rounds for 100 ms.
+     */
+    private static final int CLOCK = 10;
+    private static final int CLOCK_IN_LONG_LOOP = 500;
+    private static final int LONG_LOOP_PAUSES = 3;
     /** A call of {@code yield} counts as this many polls, so each call pauses the thread. */
     static final int YIELD = POLLS_PER_PAUSE;
     /**
@@ -65,6 +70,10 @@ final class Spinning {
             polls = 0;
             pause();
         }
+    }
+
+    void readsClock() {
+        poll(pauses < LONG_LOOP_PAUSES || suspensions != thread.suspensions ? CLOCK : CLOCK_IN_LONG_LOOP);
     }
 
     private void pause() {

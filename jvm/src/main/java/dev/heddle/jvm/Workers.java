@@ -31,10 +31,7 @@ final class Workers {
     void run(Endpoint owner, Runnable code) {
         Carrier carrier = Carrier.current();
         if (carrier == null || carrier.jvm != process.jvm) {
-            process.jvm.observe(() -> {
-                run(owner, code);
-                return null;
-            });
+            process.jvm.runObserving(() -> run(owner, code));
             return;
         }
         SimulatedThread worker = borrow(carrier, owner);
