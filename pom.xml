@@ -28,6 +28,7 @@
     <module>debugger</module>
     <module>jvm</module>
     <module>loading</module>
+    <module>frameworks</module>
     <module>aspects</module>
     <module>runner</module>
     <module>junit</module>
@@ -45,6 +46,7 @@
     <module>examples/orders</module>
     <module>examples/shopping-cart</module>
     <module>examples/libraries</module>
+    <module>examples/existing-tests</module>
     <module>examples/cluster</module>
     <module>examples/known-bugs</module>
     <module>examples/opendaylight</module>
@@ -152,6 +154,21 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>junit</groupId>
+        <artifactId>junit</artifactId>
+        <version>4.13.2</version>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-sbt</groupId>
+        <artifactId>test-interface</artifactId>
+        <version>1.0</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-frameworks</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>

@@ -87,15 +87,15 @@ class HostileActorsTest {
             a property sends a message                    2   the scenario sent a message from outside of a node; use cl
             a property loops                              13  a handler has been running for 1 s
             a property sleeps for a day                   0
-            a property calls itself                       2   the invariant p threw StackOverflowError (at heddle//Hosti
-            a property asserts                            2   the invariant p threw AssertionError: expected 1 (at heddl
+            a property calls itself                       2   the invariant p threw StackOverflowError (at HostileScenar
+            a property asserts                            2   the invariant p threw AssertionError: expected 1 (at Hosti
             a property has no name                        2   a property has no name; the first argument of always, neve
             a property has a strange name                 10  counter has list=[], count=2
             a memory cannot be created                    2   the invariant p threw IllegalStateException: no memory (at
             a command has control characters              10  counter has list=[], count=2
             a command has odd values                      10  counter has list=[], count=2
             a command has two million characters          2   a command cannot be written to schedules: it has 2000000 c
-            a command calls itself                        2   a command for counter threw StackOverflowError (at heddle/
+            a command calls itself                        2   a command for counter threw StackOverflowError (at Hostile
             a million clients                             0
             two billion commands                          0
             a fair end of 1000 years                      2   settles must lie between 0 and 2^31 ms, was PT8760000H

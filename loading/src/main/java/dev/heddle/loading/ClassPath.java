@@ -138,8 +138,11 @@ final class ClassPath implements AutoCloseable {
 
     /** Returns the names of all classes, with dots. */
     Stream<String> classNames() {
-        return entries.stream().flatMap(ClassPathEntry::classes)
-                .map(resource -> resource.substring(0, resource.length() - ".class".length()).replace('/', '.'));
+        return entries.stream().flatMap(ClassPathEntry::classes).map(ClassPath::className);
+    }
+
+    static String className(String resource) {
+        return resource.substring(0, resource.length() - ".class".length()).replace('/', '.');
     }
 
     @Override

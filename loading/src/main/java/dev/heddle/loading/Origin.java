@@ -23,24 +23,26 @@ enum Origin {
     private static final List<String> PLATFORM =
             List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "org.w3c.dom.", "org.xml.sax.", "org.ietf.jgss.");
 
-    /** Classes that the engine and the code under test exchange, and those of test frameworks, for their assertions. */
+    /** Classes that the engine and the code under test exchange. */
     private static final List<String> SHARED = List.of(
             "dev.heddle.harness.", "dev.heddle.jvm.", "dev.heddle.invariants.", "dev.heddle.minimizer.",
-            "dev.heddle.loading.", "dev.heddle.junit.", "dev.heddle.cli.", "org.aspectj.", "picocli.",
-            "org.junit.", "org.opentest4j.", "org.apiguardian.");
+            "dev.heddle.loading.", "dev.heddle.junit.", "dev.heddle.cli.", "org.aspectj.", "picocli.");
 
     private static final List<String> LINKED_TO_LIBRARY =
-            List.of("dev.heddle.api.", "dev.heddle.akka.", "dev.heddle.aspects.");
+            List.of("dev.heddle.api.", "dev.heddle.akka.", "dev.heddle.aspects.", "dev.heddle.frameworks.");
 
     /** Akka, Pekko and the libraries in their signatures. Longer names such as {@code akka.actor.typed.} match too. */
     private static final List<String> LIBRARY = List.of("akka.", "org.apache.pekko.", "scala.", "com.typesafe.config.");
+
+    /** Heddle's own backend for logging, which tests must not mistake for theirs. */
+    private static final String LOGBACK = "ch.qos.logback.";
 
     /** Returns the origin of a class. */
     static Origin of(String className) {
         if (startsWithAny(className, PLATFORM)) {
             return PLATFORM_FIRST;
         }
-        if (startsWithAny(className, LIBRARY)) {
+        if (startsWithAny(className, LIBRARY) || className.startsWith(LOGBACK)) {
             return CLASS_PATH_ONLY;
         }
         if (startsWithAny(className, LINKED_TO_LIBRARY)) {
@@ -50,11 +52,12 @@ enum Origin {
     }
 
     /**
-     * Returns true for a resource of Akka. The parent may have another Akka, whose resources the target must not see,
-     * or configurations would mix.
+     * Returns true for a resource of Akka, and for a list of service providers. The target must not see those of the
+     * parent, or configurations would mix, and the target would get Heddle's own logging.
      */
     static boolean isLibraryResource(String resource) {
         return resource.equals("reference.conf") || resource.equals("version.conf")
+                || resource.startsWith("META-INF/services/")
                 || startsWithAny(resource.replace('/', '.'), LIBRARY);
     }
 

@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Scopes {
     /** Runtimes and tools that keep nothing of an application in their static fields, or cannot start twice. */
     private static final List<String> RUNTIMES = List.of(
-            "scala/", "com/typesafe/config/", "org/slf4j/", "org/mockito/", "net/bytebuddy/", "org/objenesis/");
+            "scala/", "com/typesafe/config/", "org/slf4j/", "org/mockito/", "net/bytebuddy/", "org/objenesis/",
+            "ch/qos/logback/", "org/apache/logging/");
 
     private final ClassPath classPath;
     /** The package of the actor library, with slashes. */
@@ -28,7 +29,10 @@ final class Scopes {
         if (name.startsWith("java/")) {
             return Scope.JDK;
         } else if (name.startsWith(framework)) {
-            return Scope.FRAMEWORK;
+            // Tests are often in the packages of the library, to reach its internals.
+            return classPath.find(name + ".class") instanceof ClassPathEntry.Folder
+                    ? Scope.APPLICATION
+                    : Scope.FRAMEWORK;
         }
         return RUNTIMES.stream().anyMatch(name::startsWith) || Origin.isShared(name.replace('/', '.'))
                 ? Scope.RUNTIME

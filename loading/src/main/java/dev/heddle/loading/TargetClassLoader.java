@@ -2,6 +2,7 @@ package dev.heddle.loading;
 
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.Scope;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarFile;
 
 /**
  * The class loader of the code under test. Loads each class from its {@link Origin}, and defines {@link
@@ -30,15 +32,21 @@ final class TargetClassLoader extends ClassLoader {
 
     private final ClassPath classPath;
     private final Library library;
+    private final Scopes scopes;
     private final TargetClasses classes;
     private final Map<Integer, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
+    /** The manifests of all jars, or null until they are needed. Each actor system reads them when it starts. */
+    private volatile List<URL> manifests;
+
     TargetClassLoader(ClassPath classPath, Library library, ClassLoader parent, Path cache) {
-        super("heddle", parent);
+        // A name would appear in every stack trace, where some tests look for the names of classes.
+        super(parent);
         this.classPath = classPath;
         this.library = library;
         Aspects aspects = Aspects.of(library, parent);
-        classes = new TargetClasses(classPath, aspects, this::classBytes, new Scopes(classPath, library.folder), cache);
+        scopes = new Scopes(classPath, library.folder);
+        classes = new TargetClasses(classPath, aspects, this::classBytes, scopes, cache);
         classes.checkOnce(() -> aspects.joinPoints().requireAll(
                 classPath, name -> classes.find(name.replace('/', '.')).bytes(),
                 "use " + library.title + " " + library.supported));
@@ -61,6 +69,10 @@ final class TargetClassLoader extends ClassLoader {
             throw missing;
         }
         return (Class<?>) result;
+    }
+
+    Scope scope(String className) {
+        return scopes.of(className.replace('.', '/'));
     }
 
     private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {
@@ -171,11 +183,19 @@ final class TargetClassLoader extends ClassLoader {
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
+        if (!name.equals(JarFile.MANIFEST_NAME)) {
+            return Collections.enumeration(urls(name));
+        }
+        manifests = manifests == null ? urls(name) : manifests;
+        return Collections.enumeration(manifests);
+    }
+
+    private List<URL> urls(String name) throws IOException {
         List<URL> urls = new ArrayList<>(classPath.urls(name));
         if (!Origin.isLibraryResource(name)) {
             urls.addAll(Collections.list(getParent().getResources(name)));
         }
-        return Collections.enumeration(urls);
+        return urls;
     }
 
     @Override

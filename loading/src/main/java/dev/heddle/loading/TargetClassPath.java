@@ -2,6 +2,8 @@ package dev.heddle.loading;
 
 import dev.heddle.harness.world.MissingClass;
 import dev.heddle.jvm.Agent;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.Scope;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -142,6 +144,21 @@ public final class TargetClassPath implements AutoCloseable {
         return MissingClass.explain(needing, missing) + (ofLibrary
                 ? " (mvn dependency:copy-dependencies collects all jars that " + library.title + " needs)"
                 : "");
+    }
+
+    /** Returns true if a class, named with dots, is in a folder or in a jar that uses the actor library. */
+    public boolean isApplication(String className) {
+        return SimulatedJvm.outside(() -> loader.scope(className) == Scope.APPLICATION);
+    }
+
+    /** Returns the names of the classes in a folder or jar, with dots and sorted. */
+    public static List<String> classNames(Path entry) {
+        ClassPathEntry opened = ClassPathEntry.open(entry);
+        try {
+            return opened.classes().map(ClassPath::className).sorted().toList();
+        } finally {
+            opened.close();
+        }
     }
 
     /** Returns a remark if the library is newer than the versions that Heddle is tested with. */
