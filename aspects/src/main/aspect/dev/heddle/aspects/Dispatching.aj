@@ -1,6 +1,7 @@
 package dev.heddle.aspects;
 
 import akka.actor.ActorCell;
+import akka.actor.UnstartedCell;
 import akka.actor.dungeon.Dispatch;
 import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
@@ -32,7 +33,7 @@ public aspect Dispatching {
     @Advises(value = "akka.dispatch.MessageDispatcher", method = "<init>")
     after(MessageDispatcher dispatcher) returning : execution(MessageDispatcher.new(..)) && this(dispatcher) {
         dispatcher.host = ActorHost.current();
-        dispatcher.threads = new DispatcherThreads(dispatcher);
+        dispatcher.threads = new DispatcherThreads(dispatcher, dispatcher.host != null && dispatcher.host.runsTests());
     }
 
     @Advises(value = "akka.actor.dungeon.Dispatch", method = "dispatch")
@@ -50,9 +51,17 @@ public aspect Dispatching {
             call(void MessageDispatcher.systemDispatch(ActorCell, SystemMessage)) && within(Dispatch)
             && args(receiver, message) {
         if (!SharedAdvice.redirects(receiver, message)) {
+            ActorAdvice.addresses(receiver, message);
             proceed(receiver, message);
             ActorAdvice.sent(receiver);
         }
+    }
+
+    /** A top-level actor keeps its first messages in a temporary cell, until its guardian has started it. */
+    @Advises(value = "akka.actor.UnstartedCell", method = "sendMessage")
+    before(UnstartedCell receiver, Envelope envelope) :
+            execution(void UnstartedCell.sendMessage(Envelope)) && this(receiver) && args(envelope) {
+        ActorAdvice.addresses(receiver, envelope.message());
     }
 
     @Advises(value = "akka.dispatch.Dispatcher", method = "registerForExecution")

@@ -26,16 +26,20 @@ public aspect LogCalls {
         proceed(UnreadableException.unlessReadable(cause));
     }
 
-    /** All loggers of SLF4J come from here; the application's own backend never starts. */
+    /** All loggers of SLF4J come from here. The application's own backend starts only for existing tests. */
     @Advises(value = "org.slf4j.LoggerFactory", method = "getILoggerFactory")
     Object around() : execution(* org.slf4j.LoggerFactory.getILoggerFactory()) {
-        return Slf4jLoggers.factory(thisJoinPointStaticPart.getSignature().getDeclaringType());
+        return Slf4jLoggers.usesBackend()
+                ? proceed()
+                : Slf4jLoggers.factory(thisJoinPointStaticPart.getSignature().getDeclaringType());
     }
 
     /** SLF4J 2 also asks the backend for markers and the diagnostic context. */
     @Advises(value = "org.slf4j.LoggerFactory", method = "getProvider",
             ifPresent = "org.slf4j.spi.SLF4JServiceProvider")
     Object around() : execution(* org.slf4j.LoggerFactory.getProvider()) {
-        return Slf4jLoggers.provider(thisJoinPointStaticPart.getSignature().getDeclaringType());
+        return Slf4jLoggers.usesBackend()
+                ? proceed()
+                : Slf4jLoggers.provider(thisJoinPointStaticPart.getSignature().getDeclaringType());
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.aspects;
 
 import akka.actor.Address;
-import dev.heddle.akka.process.ProcessAdvice;
+import dev.heddle.akka.cluster.RemotingAdvice;
 import dev.heddle.loading.Advises;
 import scala.Option;
 
@@ -15,7 +15,7 @@ public aspect Remoting {
     Object around(Object system, Object provider) :
             (call(akka.remote.artery..*Transport.new(..)) || call(akka.remote.Remoting.new(..)))
             && within(akka.remote.RemoteActorRefProvider) && args(system, provider, ..) {
-        return ProcessAdvice.connect(system, provider) == null ? proceed(system, provider) : null;
+        return RemotingAdvice.connect(system, provider) == null ? proceed(system, provider) : null;
     }
 
     /** Akka passes the {@code harmless} flag only to Artery, so forward it to the simulated transport. */
@@ -23,14 +23,14 @@ public aspect Remoting {
     void around(Address address, Option<Object> uid, String reason, boolean harmless) :
             execution(void akka.remote.RemoteWatche*.quarantine(Address, Option, String, boolean))
             && args(address, uid, reason, harmless) {
-        if (!harmless || !ProcessAdvice.quarantinesHarmlessly(address, uid, reason)) {
+        if (!harmless || !RemotingAdvice.quarantinesHarmlessly(address, uid, reason)) {
             proceed(address, uid, reason, harmless);
         }
     }
 
     @Advises(value = "akka.remote.RemoteActorRefProvider$Internals", method = "transport")
-    Object around() : execution(* akka.remote..Internals.transport()) {
-        Object simulated = ProcessAdvice.connection();
-        return simulated == null ? proceed() : simulated;
+    Object around(Object internals) : execution(* akka.remote..Internals.transport()) && this(internals) {
+        Object simulated = RemotingAdvice.transportIn(internals);
+        return simulated == null ? proceed(internals) : simulated;
     }
 }

@@ -8,6 +8,7 @@ import akka.actor.LocalActorRefProvider;
 import akka.actor.SupervisorStrategy;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.cluster.RemotingAdvice;
 import dev.heddle.akka.process.ProcessAdvice;
 import dev.heddle.akka.runtime.Extensions;
 import dev.heddle.akka.runtime.Manifests;
@@ -44,9 +45,11 @@ public aspect Systems {
 
     /** Also advises {@code finalTerminate}, because coordinated shutdown calls it directly. */
     @Advises(value = "akka.actor.ActorSystemImpl", method = {"terminate", "finalTerminate"})
-    before() : execution(* ActorSystemImpl.terminate()) || execution(* ActorSystemImpl.finalTerminate()) {
+    before(ActorSystemImpl system) :
+            (execution(* ActorSystemImpl.terminate()) || execution(* ActorSystemImpl.finalTerminate()))
+            && this(system) {
         SharedAdvice.terminatesSystem();
-        ProcessAdvice.terminatesSystem();
+        RemotingAdvice.terminates(system);
     }
 
     /** Stops only the node if an actor throws an {@code Error}. The guardian would terminate the whole system. */
@@ -56,10 +59,10 @@ public aspect Systems {
         return proceed(supervisor, child) || SharedAdvice.endsNode(supervisor, child);
     }
 
-    /** Systems under test log to the record of the execution, so they need no loggers. */
+    /** The systems of a scenario log to the record of the execution, so they need no loggers. */
     @Advises(value = "akka.actor.LocalActorRefProvider", method = "startDefaultLoggers")
     void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
-        if (ActorHost.current() == null) {
+        if (!ActorHost.runsScenario()) {
             proceed();
         }
     }

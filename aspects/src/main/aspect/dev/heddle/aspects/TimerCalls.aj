@@ -29,6 +29,6 @@ public aspect TimerCalls {
         "akka.persistence.typed.state.internal.BehaviorSetup"}, method = "scheduleOnce")
     Cancellable around() : call(Cancellable *.schedule*(..))
             && (within(akka.persistence.Eventsourced*) || within(akka.persistence.typed..BehaviorSetup)) {
-        return ActorHost.current() == null ? proceed() : Cancellable.alreadyCancelled();
+        return ActorHost.runsScenario() ? Cancellable.alreadyCancelled() : proceed();
     }
 }

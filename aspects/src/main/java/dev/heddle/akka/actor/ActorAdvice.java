@@ -1,13 +1,16 @@
 package dev.heddle.akka.actor;
 
 import akka.actor.ActorCell;
+import akka.actor.Cell;
 import akka.dispatch.Dispatchers$;
 import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.TaskInvocation;
+import dev.heddle.harness.world.Deviations;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
+import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.concurrent.Executor;
@@ -35,11 +38,23 @@ public final class ActorAdvice {
         return activity;
     }
 
+    /** Called before a system message is enqueued, or a message is kept for an actor that has not started. */
+    public static void addresses(Cell receiver, Object message) {
+        ActorHost host = ActorHost.current();
+        if (host != null) {
+            host.sends(receiver, message);
+        }
+    }
+
     /** Called after a message or system message was enqueued. */
     public static void sent(ActorCell receiver) {
         ScheduledMailbox mailbox = ((ControlledCell) receiver).scheduledMailbox();
         if (mailbox != null) {
             mailbox.changed();
+        }
+        ActorHost host = ActorHost.current();
+        if (host != null && host.runsTests()) {
+            Instructions.operation(true, Deviations.AFTER_SEND);
         }
     }
 
@@ -64,10 +79,11 @@ public final class ActorAdvice {
             Executor executor = ((ControlledDispatcher) dispatcher).threads().of(process);
             boolean internal = dispatcher.id().equals(Dispatchers$.MODULE$.InternalDispatcherId())
                     || caller.actor() != null && !caller.actor().isApplication();
+            Runnable code = host.runsTests() ? task : () -> runUnwrapped(task);
             if (executor instanceof Pool pool) {
-                pool.execute(owner, () -> runUnwrapped(task), internal);
+                pool.execute(owner, code, internal);
             } else {
-                executor.execute(() -> runUnwrapped(task));
+                executor.execute(code);
             }
         }
     }
@@ -110,7 +126,7 @@ public final class ActorAdvice {
     /** Called when an exception leaves an actor's code. */
     public static void threw(ActorCell cell, Throwable thrown) {
         ActorHost host = host(cell.dispatcher());
-        if (host != null) {
+        if (host != null && !host.runsTests()) {
             new FailureReports(host).threw(host.mailbox(cell).actor(), thrown);
         }
     }

@@ -4,6 +4,7 @@ import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
 import akka.actor.ActorSystemImpl;
+import akka.actor.Cell;
 import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
 import dev.heddle.akka.persistence.PersistenceMessages;
@@ -16,6 +17,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The link between one actor system under test and the engine. The subclasses decide which node an actor belongs to:
@@ -25,6 +27,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     protected final Port port;
     private final SimulatedJvm jvm;
     private final Texts texts;
+    private final UnaryOperator<Object> snapshots = this::snapshot;
     private ActorSystemImpl system;
 
     /**
@@ -42,6 +45,19 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         SimulatedThread thread = SimulatedThread.current();
         return thread == null ? null : (ActorHost) thread.process().attachment();
     }
+
+    /** Returns true if the calling thread runs a scenario, for which Heddle replaces loggers and plugins. */
+    public static boolean runsScenario() {
+        return current() != null && !current().runsTests();
+    }
+
+    /** Returns true for existing tests, which decide for themselves what counts as a failure. */
+    public boolean runsTests() {
+        return false;
+    }
+
+    /** Called before a message or a system message is enqueued. */
+    protected void sends(Cell receiver, Object message) {}
 
     /** Returns the identity of a new actor: its node, its name in schedules, and if it belongs to the application. */
     protected abstract ActorIdentity identify(ActorCell cell);
@@ -99,6 +115,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
      */
     final boolean admits(ActorCell cell, Envelope envelope, Activity sender) {
         ScheduledMailbox receiver = mailbox(cell);
+        sends(cell, envelope.message());
         Endpoint from = Activity.owner();
         Endpoint to = receiver.actor().endpoint();
         if (to == null && from != null) {
@@ -109,9 +126,10 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
             return false;
         } else if (to == null || !to.node().up() || !(cell.dispatcher() instanceof Dispatcher)) {
             return true;
-        } else if (arrived == null && !PersistenceMessages.isRecoveryMessage(envelope.message())) {
+        } else if (arrived == null && (runsTests() || !PersistenceMessages.isRecoveryMessage(envelope.message()))) {
             boolean internal = !receiver.actor().isApplication();
-            receiver.expect(envelope, AkkaMessage.local(from == null ? to : from, to, envelope, texts, internal));
+            receiver.expect(envelope, AkkaMessage.local(from == null ? to : from, to, envelope, texts, internal)
+                    .captured(snapshots, !runsTests()));
         } else if (arrived != null && receiver.overtake(envelope, arrived)) {
             return false;
         } else if (arrived != null) {
@@ -120,8 +138,13 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return true;
     }
 
+    /** Returns the snapshot of a message for its text, or null if only its class is shown. */
+    protected Object snapshot(Object message) {
+        return texts.state(message);
+    }
+
     /** Returns an actor's path, such as {@code /user/shop/cart}. */
-    public static String pathOf(ActorCell cell) {
+    public static String pathOf(Cell cell) {
         return cell.self().path().toStringWithoutAddress();
     }
 

@@ -7,6 +7,7 @@ import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Message;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A message to an actor, in the network or in a mailbox. */
 public class AkkaMessage extends Message {
@@ -17,8 +18,11 @@ public class AkkaMessage extends Message {
     /** A snapshot of the message when it was sent, see {@link Texts#state}; null if only its class is shown. */
     private Object state;
     private boolean internal;
-    /** True if the network duplicated the message. The copies share an object, unlike copies on a real network. */
-    private boolean duplicated;
+    /**
+     * True if a change of the message is no mistake, or is not checked. The copies of a duplicated message, for
+     * example, share an object, unlike copies on a real network.
+     */
+    private boolean mayChange;
 
     private AkkaMessage(Endpoint from, Endpoint to, Receiver receiver, Envelope envelope, Texts texts) {
         super(from, to);
@@ -37,9 +41,19 @@ public class AkkaMessage extends Message {
     /** @param internal true if the receiver is one of Akka's own actors */
     static AkkaMessage local(Endpoint from, Endpoint to, Envelope envelope, Texts texts, boolean internal) {
         AkkaMessage message = new AkkaMessage(from, to, null, envelope, texts);
-        message.state = internal && Texts.isInternal(envelope.message()) ? null : texts.state(envelope.message());
         message.internal = internal;
         return message;
+    }
+
+    /**
+     * Takes the snapshot of a local message, unless it is a part of Akka's own protocols.
+     *
+     * @param checked true to report the message if it changes before it is handled
+     */
+    AkkaMessage captured(UnaryOperator<Object> snapshots, boolean checked) {
+        state = internal && Texts.isInternal(envelope.message()) ? null : snapshots.apply(envelope.message());
+        mayChange = internal || !checked;
+        return this;
     }
 
     @Override
@@ -53,7 +67,7 @@ public class AkkaMessage extends Message {
      */
     @Override
     protected String changedText() {
-        return internal || state == envelope.message() || duplicated || from() == to()
+        return mayChange || state == envelope.message() || from() == to()
                 ? null
                 : texts.changed(state, envelope.message(), from().node() == to().node());
     }
@@ -67,8 +81,8 @@ public class AkkaMessage extends Message {
     protected Message copy() {
         AkkaMessage copy = new AkkaMessage(from(), to(), receiver, envelope, texts);
         copy.state = state;
-        copy.duplicated = true;
-        duplicated = true;
+        copy.mayChange = true;
+        mayChange = true;
         return copy;
     }
 
@@ -88,6 +102,12 @@ public class AkkaMessage extends Message {
     @Override
     protected String describe() {
         return state == null ? kind() : texts.text(state);
+    }
+
+    @Override
+    public String label() {
+        String byClass = Texts.kind(envelope.message());
+        return byClass == null || byClass.isEmpty() ? super.label() : byClass;
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.concurrent.ThreadPoolExecutor;
  */
 public final class DispatcherThreads {
     private final MessageDispatcher dispatcher;
+    private final boolean fullNames;
     private Threads[] byNode = {};
     private ExecutorServiceDelegate configured;
     /** Null if the real executor runs. */
@@ -30,7 +31,9 @@ public final class DispatcherThreads {
 
     private record Threads(SimulatedProcess process, Executor executor) {}
 
-    public DispatcherThreads(MessageDispatcher dispatcher) {
+    /** @param fullNames true if the names of threads begin with that of the actor system, which tests may check */
+    public DispatcherThreads(MessageDispatcher dispatcher, boolean fullNames) {
+        this.fullNames = fullNames;
         this.dispatcher = dispatcher;
     }
 
@@ -50,11 +53,18 @@ public final class DispatcherThreads {
         // These executors start no thread before their first task.
         ExecutorService real = configured.executor();
         if (real instanceof ForkJoinPool pool) {
-            return new Pool.Kind(dispatcher.id(), pool.getParallelism(), true);
+            return new Pool.Kind(name(), pool.getParallelism(), true);
         }
         return real instanceof ThreadPoolExecutor pool && pool.getQueue().remainingCapacity() == Integer.MAX_VALUE
-                ? new Pool.Kind(dispatcher.id(), Math.max(1, pool.getCorePoolSize()), false)
+                ? new Pool.Kind(name(), Math.max(1, pool.getCorePoolSize()), false)
                 : null;
+    }
+
+    /** Returns the prefix of the threads' names. */
+    private String name() {
+        return fullNames
+                ? dispatcher.configurator().prerequisites().settings().name() + "-" + dispatcher.id()
+                : dispatcher.id();
     }
 
     /** Returns the executor of a process that belongs to a node. */

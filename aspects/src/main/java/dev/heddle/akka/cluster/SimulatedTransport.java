@@ -56,6 +56,9 @@ public final class SimulatedTransport extends RemoteTransport {
         /** Returns the address of the node. */
         Address address();
 
+        /** Called when the transport has started. */
+        default void started() {}
+
         /** Returns the transport of the node that is running at an address, or null. */
         SimulatedTransport at(Address address);
 
@@ -88,6 +91,7 @@ public final class SimulatedTransport extends RemoteTransport {
     public void start() {
         dispatcher = new MessageDispatcher(system(), provider());
         uid = AddressUidExtension.get(system()).longAddressUid();
+        wire.started();
     }
 
     @Override
@@ -194,6 +198,11 @@ public final class SimulatedTransport extends RemoteTransport {
     /** Returns the entries of a durable store of this node. They survive crashes. */
     Map<String, SerializedMessage> durableData(String store) {
         return wire.durableData(store);
+    }
+
+    /** Returns true once the transport has been shut down. */
+    public boolean isClosed() {
+        return closed;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.cluster.ClusterView;
 import dev.heddle.akka.cluster.DowningDecision;
+import dev.heddle.akka.cluster.RemotingAdvice;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.scenario.ScenarioSystem;
 import dev.heddle.akka.service.DatabaseAdvice;
@@ -29,7 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** One process of a cluster's node, with the actor system that the application creates in it. */
-final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
+final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingAdvice.Host {
     private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
     private static final String SHARD = "akka.cluster.sharding.Shard";
     private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
@@ -109,6 +110,16 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host {
     @Override
     public DatabaseCalls database() {
         return database;
+    }
+
+    @Override
+    public Object connect(Object system, Object provider) {
+        return wire.connect(system, provider);
+    }
+
+    @Override
+    public Object transport(Object provider) {
+        return wire.transport();
     }
 
     @Override

@@ -7,6 +7,7 @@ import akka.remote.RemoteActorRefProvider;
 import akka.remote.WireFormats.SerializedMessage;
 import dev.heddle.akka.cluster.SimulatedTransport;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.akka.timer.EnvironmentTimer;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Message;

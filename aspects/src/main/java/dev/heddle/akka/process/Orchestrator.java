@@ -3,6 +3,7 @@ package dev.heddle.akka.process;
 import akka.actor.Address;
 import akka.actor.CoordinatedShutdown;
 import akka.cluster.Cluster;
+import dev.heddle.akka.timer.EnvironmentTimer;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;

@@ -6,13 +6,10 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
-import dev.heddle.akka.cluster.SimulatedTransport;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;
-import scala.Option;
 
 /** The methods that the advice on the processes of a cluster calls. They change nothing for other actor systems. */
 public final class ProcessAdvice {
@@ -31,33 +28,6 @@ public final class ProcessAdvice {
         if (NodeHost.running() != null) {
             NodeHost.running().created(system);
         }
-    }
-
-    /** Called before an actor system terminates. */
-    public static void terminatesSystem() {
-        if (connection() instanceof SimulatedTransport transport) {
-            transport.beginTermination();
-        }
-    }
-
-    /** Returns the connection of a new actor system to the other nodes, or null. */
-    public static Object connect(Object system, Object provider) {
-        return NodeHost.running() == null ? null : NodeHost.running().wire.connect(system, provider);
-    }
-
-    /** Returns the connection to the other nodes of the process that is running or being observed, or null. */
-    public static Object connection() {
-        SimulatedProcess process = SimulatedProcess.current();
-        return process != null && process.attachment() instanceof NodeHost host ? host.wire.transport() : null;
-    }
-
-    /** Quarantines a node that has left gracefully. Returns false if the system is not under test. */
-    public static boolean quarantinesHarmlessly(Address address, Option<Object> uid, String reason) {
-        if (connection() instanceof SimulatedTransport transport) {
-            transport.quarantine(address, uid, reason, true);
-            return true;
-        }
-        return false;
     }
 
     /** Called when the split-brain resolver removes members from the cluster. */

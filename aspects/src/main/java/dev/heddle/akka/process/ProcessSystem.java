@@ -8,6 +8,7 @@ import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.scenario.DefinedScenario;
 import dev.heddle.akka.scenario.ScenarioSystem;
+import dev.heddle.akka.timer.EnvironmentTimer;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.Endpoint;

@@ -6,6 +6,7 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.http.HttpServers;
 import dev.heddle.akka.http.RequestText;
+import dev.heddle.akka.timer.EnvironmentTimer;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
@@ -26,7 +27,30 @@ public final class Slf4jLoggers {
         }
     };
 
+    private static volatile boolean backend;
+
     private Slf4jLoggers() {}
+
+    /**
+     * Starts the application's own backend, which tests may inspect, and uses it from now on. The backend starts
+     * outside of the simulation, because all executions share it. Does nothing if the application has none.
+     */
+    public static void useBackend(ClassLoader loader) {
+        backend = loader.getResource("META-INF/services/org.slf4j.spi.SLF4JServiceProvider") != null
+                || loader.getResource("org/slf4j/impl/StaticLoggerBinder.class") != null;
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            SimulatedJvm.outside(LoggerFactory::getILoggerFactory);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    public static boolean usesBackend() {
+        return backend;
+    }
 
     /** Returns the {@code ILoggerFactory} for the SLF4J that has this {@code LoggerFactory}. */
     public static Object factory(Class<?> loggerFactory) {

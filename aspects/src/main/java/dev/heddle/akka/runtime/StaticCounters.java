@@ -13,11 +13,13 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class StaticCounters {
     /** The Scala objects that hold counters. */
     private static final List<String> OWNERS = List.of(
+            "akka.actor.testkit.typed.scaladsl.ActorTestKit$",
             "akka.cluster.ddata.VersionVector$Timestamp$",
             "akka.event.ActorClassificationUnsubscriber$",
             "akka.event.EventStreamUnsubscriber$",
             "akka.http.impl.engine.client.PoolId$",
             "akka.persistence.Eventsourced$",
+            "akka.persistence.testkit.internal.CurrentTime$",
             "akka.persistence.typed.internal.EventSourcedBehaviorImpl$WriterIdentity$",
             "akka.stream.impl.StreamSupervisor$",
             "akka.testkit.TestActorRef$",

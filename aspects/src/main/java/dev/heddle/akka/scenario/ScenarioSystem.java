@@ -52,10 +52,7 @@ public abstract class ScenarioSystem implements TargetSystem {
 
     @Override
     public final void observe(Runnable engine) {
-        jvm.observe(() -> {
-            engine.run();
-            return null;
-        });
+        jvm.runObserving(engine);
     }
 
     @Override

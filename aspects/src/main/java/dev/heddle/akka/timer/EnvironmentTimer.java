@@ -1,14 +1,14 @@
-package dev.heddle.akka.process;
+package dev.heddle.akka.timer;
 
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Timer;
 
 /** A timer of the environment in which a node runs, not of the node's own code. */
-final class EnvironmentTimer extends Timer {
+public final class EnvironmentTimer extends Timer {
     private final String name;
     private final Runnable action;
 
-    EnvironmentTimer(Node node, String name, long deadlineNanos, Runnable action) {
+    public EnvironmentTimer(Node node, String name, long deadlineNanos, Runnable action) {
         super(node.endpoint(), deadlineNanos);
         this.name = name;
         this.action = action;

@@ -1,0 +1,60 @@
+package dev.heddle.akka.cluster;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.Address;
+import akka.actor.InternalActorRef;
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.jvm.SimulatedProcess;
+import scala.Option;
+import scala.Product;
+
+/** The methods that the advice on Akka Remote calls. They change nothing for actor systems outside of a simulation. */
+public final class RemotingAdvice {
+    /** An {@link ActorHost} whose actor systems talk through a {@link SimulatedTransport}. */
+    public interface Host {
+        /** Returns the transport of an actor system that is starting. */
+        Object connect(Object system, Object provider);
+
+        /** Returns the transport of the actor system with this provider, or null if it has none. */
+        Object transport(Object provider);
+    }
+
+    private RemotingAdvice() {}
+
+    /** Returns the transport of a new actor system, or null. */
+    public static Object connect(Object system, Object provider) {
+        return ActorHost.current() instanceof Host host ? host.connect(system, provider) : null;
+    }
+
+    /** Returns the transport for the internals of a provider, which are its transport and its daemon; or null. */
+    public static Object transportIn(Object internals) {
+        return ((Product) internals).productElement(1) instanceof InternalActorRef daemon
+                ? transport(daemon.provider())
+                : null;
+    }
+
+    /** Returns the transport of an actor system in the process that is running or being observed, or null. */
+    private static Object transport(Object provider) {
+        SimulatedProcess process = SimulatedProcess.current();
+        return process != null && process.attachment() instanceof Host host ? host.transport(provider) : null;
+    }
+
+    /** Called before an actor system terminates. */
+    public static void terminates(ActorSystemImpl system) {
+        if (transport(system.provider()) instanceof SimulatedTransport transport) {
+            transport.beginTermination();
+        }
+    }
+
+    /** Lets the running actor quarantine a node that has left gracefully. Returns false outside of a simulation. */
+    public static boolean quarantinesHarmlessly(Address address, Option<Object> uid, String reason) {
+        Activity activity = Activity.current();
+        if (activity != null
+                && transport(activity.actor().cell().provider()) instanceof SimulatedTransport transport) {
+            transport.quarantine(address, uid, reason, true);
+            return true;
+        }
+        return false;
+    }
+}
