@@ -34,6 +34,7 @@ final class CommandTree implements Runnable {
     static CommandLine of(Environment environment, Output output) {
         return new CommandLine(new CommandTree(environment, output))
                 .addSubcommand(Output.withOptions(new FuzzCommand()))
+                .addSubcommand(Output.withOptions(new TestCommand()))
                 .addSubcommand(Output.withOptions(new MergeCommand()))
                 .addSubcommand(Output.withOptions(new ReplayCommand()))
                 .addSubcommand(Output.withOptions(new MinimizeCommand()))

@@ -52,6 +52,11 @@ final class TerminalListener implements RunListener {
         LOG.debug(message);
     }
 
+    /** Removes the progress line, before something else is printed. */
+    void clear() {
+        draw("");
+    }
+
     /** Runs work and removes the progress line at its end. */
     <T> T during(Supplier<T> work) {
         try {

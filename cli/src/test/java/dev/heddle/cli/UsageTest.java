@@ -25,8 +25,8 @@ class UsageTest {
         "minimize                             | missing required parameter",
         "minimize no.schedule                 | there is no file 'no.schedule'",
         "minimize no.schedule --time soon     | --time",
-        "''                                   | missing command; use one of fuzz, merge, replay, minimize, debug,"
-            + " report, export, audit, list",
+        "''                                   | missing command; use one of fuzz, test, merge, replay, minimize,"
+            + " debug, report, export, audit, list",
         "fuzz                                 | missing required parameter: 'TARGET'",
         "fuzz toi                             | unknown target 'toi'; did you mean toy?",
         "fuzz com.example.Mine                | say where it is with --classpath JARS",

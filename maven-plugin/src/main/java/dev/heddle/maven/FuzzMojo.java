@@ -1,7 +1,8 @@
 package dev.heddle.maven;
 
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.maven.TestReport.Case;
+import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.junit.TestReport.Case;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -147,7 +148,7 @@ final class FuzzMojo extends HeddleMojo {
         String name = "fuzz seed " + seedOfAll
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))
                 + (time == null ? "" : ", " + time);
-        Case result = Case.of(name, json);
+        Case result = json.testCase(name);
         return json.has("report") ? result.shownIn(json.text("report")) : result;
     }
 }

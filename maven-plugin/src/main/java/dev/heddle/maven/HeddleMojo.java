@@ -1,6 +1,7 @@
 package dev.heddle.maven;
 
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.junit.TestReport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,17 +95,23 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /** Runs a CLI command. Returns its JSON. */
     final ResultJson heddle(Options options) throws IOException {
-        return commandLine().run(complete(options.add(List.of("--json"))));
+        return heddle(options, List.of());
+    }
+
+    /** Runs a CLI command in a JVM with further flags. Returns its JSON. */
+    final ResultJson heddle(Options options, List<String> flags) throws IOException {
+        return commandLine(flags).run(complete(options.add(List.of("--json"))));
     }
 
     /** Runs a CLI command in the terminal. Returns its exit code. */
     final int show(Options options) throws IOException {
-        return commandLine().show(complete(options));
+        return commandLine(List.of()).show(complete(options));
     }
 
-    private CommandLine commandLine() {
+    private CommandLine commandLine(List<String> ofGoal) {
         List<Path> own = pluginArtifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
-        List<String> flags = new ArrayList<>(jvmArguments == null ? List.of() : jvmArguments);
+        List<String> flags = new ArrayList<>(ofGoal);
+        flags.addAll(jvmArguments == null ? List.of() : jvmArguments);
         if (hangAfter != null) {
             flags.add("-Dheddle.hangAfter=" + hangAfter);
         }
@@ -139,6 +146,21 @@ abstract class HeddleMojo extends AbstractMojo {
     /** Returns true if the goal was named on Maven's command line rather than bound to a phase. */
     final boolean calledDirectly() {
         return execution.getSource() == MojoExecution.Source.CLI;
+    }
+
+    /** Returns this goal as the user has to type it: with the plugin's coordinates, unless the POM has the plugin. */
+    final String goal() {
+        boolean declared = project.getPlugin(execution.getPlugin().getKey()) != null;
+        return (declared ? "heddle" : execution.getPlugin().getKey() + ":" + execution.getVersion()) + ":"
+                + execution.getGoal();
+    }
+
+    final List<MavenProject> modules() {
+        return session.getProjects();
+    }
+
+    final MavenProject project() {
+        return project;
     }
 
     final Path base() {

@@ -1,7 +1,8 @@
 package dev.heddle.maven;
 
-import dev.heddle.maven.TestReport.Case;
-import dev.heddle.maven.TestReport.Status;
+import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.junit.TestReport.Case;
+import dev.heddle.report.junit.TestReport.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class ReplayMojo extends HeddleMojo {
         folder = folderOfAll(base().resolve(corpus()), files.stream().map(base()::resolve).toList());
         List<Case> cases = new ArrayList<>();
         for (ResultJson result : replay(files)) {
-            Case judged = Case.of(result.text("schedule"), result);
+            Case judged = result.testCase(result.text("schedule"));
             cases.add(judged.status() == Status.FAILED ? withPage(judged) : judged);
         }
         TestReport report = new TestReport("heddle.replay", cases);

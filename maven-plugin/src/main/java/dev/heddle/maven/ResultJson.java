@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
+import dev.heddle.report.junit.TestReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -52,5 +53,14 @@ record ResultJson(Map<?, ?> fields) {
 
     List<String> texts(String name) {
         return fields.get(name) instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
+    }
+
+    /** Returns this result as the runner has judged it. A result without a judged case is an error. */
+    TestReport.Case testCase(String name) {
+        ResultJson judged = object("case");
+        return has("case")
+                ? new TestReport.Case(name, number("seconds"), TestReport.Status.valueOf(judged.text("status")),
+                        judged.text("message"), String.join("\n", judged.texts("details")))
+                : new TestReport.Case(name, number("seconds"), TestReport.Status.ERROR, text("message"), "");
     }
 }

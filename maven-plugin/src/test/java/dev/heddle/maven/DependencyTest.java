@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 /** The plugin uses the command line through its options and JSON, and depends only on the engine's classes. */
 class DependencyTest {
     @Test
-    void thePluginDependsOnMavenTheEngineAndAReaderOfJsonOnly() {
+    void thePluginDependsOnMavenTheEngineReportsAndAReaderOfJsonOnly() {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
                         "dev.heddle.maven..", "dev.heddle.harness..", "dev.heddle.jvm", "org.apache.maven..",
                         "org.codehaus.plexus..", "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..",
-                        "javax.xml..", "java.."))
+                        "javax.xml..", "dev.heddle.report.junit", "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }

@@ -3,8 +3,9 @@ package dev.heddle.maven;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.maven.TestReport.Case;
-import dev.heddle.maven.TestReport.Status;
+import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.junit.TestReport.Case;
+import dev.heddle.report.junit.TestReport.Status;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +47,9 @@ class TestReportTest {
 
     @Test
     void aCaseIsTakenFromTheRunnerAndAnythingElseIsAnError() throws IOException {
-        assertEquals(new Case("a", 0, Status.SKIPPED, "stale", "one\ntwo"), Case.of("a", ResultJson.parse("""
-                {"case":{"status":"SKIPPED","message":"stale","details":["one","two"]}}""")));
-        assertEquals(new Case("a", 0, Status.ERROR, "the search checked nothing", ""), Case.of("a", ResultJson.parse("""
-                {"outcome":"error","exit":2,"message":"the search checked nothing"}""")));
+        assertEquals(new Case("a", 0, Status.SKIPPED, "stale", "one\ntwo"), ResultJson.parse("""
+                {"case":{"status":"SKIPPED","message":"stale","details":["one","two"]}}""").testCase("a"));
+        assertEquals(new Case("a", 0, Status.ERROR, "the search checked nothing", ""), ResultJson.parse("""
+                {"outcome":"error","exit":2,"message":"the search checked nothing"}""").testCase("a"));
     }
 }

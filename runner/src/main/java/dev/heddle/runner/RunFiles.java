@@ -37,13 +37,22 @@ public final class RunFiles {
      * @throws UsageException if no file can be written there
      */
     public static RunFiles below(String out, Header header, Consumer<String> notes) {
+        return new RunFiles(notes, header, requireWritable(out), null);
+    }
+
+    /**
+     * Returns the folder of the option {@code --out}, which need not exist yet.
+     *
+     * @throws UsageException if no file can be written there
+     */
+    public static Path requireWritable(String out) {
         if (out.isEmpty()) {
             throw new UsageException("--out is empty; name a folder with --out DIR");
         }
         try {
             Path path = Path.of(out);
             Files.delete(Files.createTempFile(existing(path.toAbsolutePath()), ".heddle-", ".tmp"));
-            return new RunFiles(notes, header, path, null);
+            return path;
         } catch (InvalidPathException e) {
             throw new UsageException("--out '" + out + "' is not a path; name a folder with --out DIR", e);
         } catch (IOException e) {

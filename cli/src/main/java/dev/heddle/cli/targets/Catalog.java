@@ -8,6 +8,7 @@ import dev.heddle.runner.Nearest;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.suite.TestSource;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class Catalog {
             return () -> factory;
         }
         if (!classPath.isEmpty()) {
-            return new ScenarioSource(name, classPath);
+            return TestSource.names(name) ? new TestSource(name, classPath) : new ScenarioSource(name, classPath);
         }
         if (name.contains(".")) {
             throw new UsageException("the target '" + name + "' is a class name: say where it is with"

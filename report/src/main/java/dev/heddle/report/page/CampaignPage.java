@@ -46,16 +46,20 @@ public record CampaignPage(String subject, List<Figure> figures, List<Kind> viol
 
     /** Returns the whole file. */
     public String html() {
-        String style = Document.resource("page.css");
         int kinds = violations.size();
         String some = kinds == 1 ? "One kind of violation" : Quantity.of(kinds, "kind") + " of violation";
-        String headline = kinds == 0 ? "No violation" : some;
+        return html(kinds == 0 ? "No violation" : some);
+    }
+
+    /** Returns the whole file, with another headline than the number of violations. */
+    public String html(String headline) {
+        String style = Document.resource("page.css");
         return Document.filled("campaign.html", Map.of(
                 "@policy@", Document.policy("", style),
                 "@style@", style,
-                "@passed@", kinds == 0 ? "passed" : "",
+                "@passed@", violations.isEmpty() ? "passed" : "",
                 "@subject@", Document.escaped(subject),
-                "@headline@", headline,
+                "@headline@", Document.escaped(headline),
                 "@figures@", figures.stream().map(CampaignPage::figure).collect(Collectors.joining("\n")),
                 "@violations@", violations.stream().map(CampaignPage::kind).collect(Collectors.joining("\n")),
                 "@sections@", sections.stream().map(Section::html).collect(Collectors.joining("\n"))));

@@ -69,9 +69,16 @@ const page = {
   }
 };
 
+/** Returns the name of the existing test that an execution runs, without its package, or null for a scenario. */
+function testOf(execution) {
+  return execution.run.target.match(/^test:(?:[^#]*\.)?([^.#]*#.*)$/s)?.[1] ?? null;
+}
+
 function headline(execution) {
   const run = execution.run;
-  const title = execution.violation ? `${execution.violation.invariant} is violated` : "No violation";
+  const test = testOf(execution);
+  const title = test !== null ? `${test} ${execution.violation ? "fails" : "passes"}`
+    : execution.violation ? `${execution.violation.invariant} is violated` : "No violation";
   document.title = title + " – Heddle report";
   $("headline").textContent = title;
   document.body.classList.toggle("passed", !execution.violation);
@@ -111,6 +118,11 @@ function counted(count, one, many) { return `${count} ${count === 1 ? one : many
 
 /** Shows the explanation, collapsing the middle if it is long. */
 function account(execution) {
+  // The story of a test is short, and its numbers are not those of steps.
+  const isStory = testOf(execution) !== null && execution.account.some(line => line.includes(". the test fails"));
+  $("story").hidden = !isStory;
+  $("story").textContent = isStory ? execution.account.join("\n") : "";
+  $("account").hidden = isStory;
   const list = $("account").querySelector("ol");
   const rest = $("account").querySelector("div");
   list.replaceChildren();

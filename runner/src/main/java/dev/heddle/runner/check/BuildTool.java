@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The build tool of the project in the working folder. */
-enum BuildTool {
+public enum BuildTool {
     MAVEN("target", "mvn test -Dtest='%1$s#%2$s' -Dheddle.schedule=%3$s"),
     GRADLE("build", "HEDDLE_SCHEDULE=%3$s ./gradlew cleanTest test --tests '%1$s'"),
     SBT("target", "HEDDLE_SCHEDULE=%3$s sbt 'testOnly %1$s'"),
@@ -18,7 +18,7 @@ enum BuildTool {
         this.command = command;
     }
 
-    static BuildTool present() {
+    public static BuildTool present() {
         if (Files.exists(Path.of("pom.xml"))) {
             return MAVEN;
         } else if (Files.exists(Path.of("build.gradle")) || Files.exists(Path.of("build.gradle.kts"))) {
@@ -28,12 +28,12 @@ enum BuildTool {
     }
 
     /** Returns the folder for generated files. */
-    Path output() {
+    public Path output() {
         return Path.of(output);
     }
 
     /** Returns the command that runs one test with a single schedule. */
-    String replay(String testClass, String method, Path schedule) {
+    public String replay(String testClass, String method, Path schedule) {
         return String.format(command, testClass, method, schedule);
     }
 }

@@ -1,5 +1,7 @@
 package dev.heddle.runner.check;
 
+import static dev.heddle.runner.check.PropertyNames.number;
+
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.Durations;
@@ -16,6 +18,7 @@ import dev.heddle.runner.Choices;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.schedule.Corpus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -179,8 +182,7 @@ public final class Check {
 
     Check overriddenBy(UnaryOperator<String> given, Map<String, String> environment) {
         PropertyNames.requireKnown(System.getProperties().stringPropertyNames(), environment.keySet());
-        Function<String, Optional<String>> property = name -> Optional.ofNullable(given.apply(name))
-                .or(() -> Optional.ofNullable(environment.get(PropertyNames.variable(name))));
+        Function<String, Optional<String>> property = name -> PropertyNames.setting(name, given, environment);
         property.apply("heddle.seed").ifPresent(value ->
                 seed(value.equals("fresh") ? Choices.freshSeed() : number("heddle.seed", value)));
         property.apply("heddle.time").ifPresent(value -> executions(0).time(value));
@@ -190,14 +192,6 @@ public final class Check {
         property.apply("heddle.latency").ifPresent(this::latency);
         property.apply("heddle.schedule").ifPresent(value -> only = Path.of(value));
         return this;
-    }
-
-    private static long number(String name, String text) {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw new UsageException(name + " must be a number, was '" + text + "'", e);
-        }
     }
 
     /**
@@ -226,7 +220,7 @@ public final class Check {
      */
     public List<TestCase> cases(ScenarioName scenario, Class<?> caller, Verdict verdict) {
         LoadedScenario loaded = new LoadedScenario(scenario.id(), TestClassPath.of(caller), jobs);
-        Corpus schedules = new Corpus(corpus, scenario);
+        Corpus schedules = new Corpus(corpus, scenario::isNamedBy);
         List<TestCase> cases = new ArrayList<>();
         for (Path file : only == null ? schedules.schedules() : List.of(only)) {
             String name = only == null ? schedules.name(file) : String.valueOf(file.getFileName());

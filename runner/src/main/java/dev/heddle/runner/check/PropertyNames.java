@@ -4,15 +4,17 @@ import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.runner.UsageException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The names of the properties and environment variables that replace the settings of a check. */
-final class PropertyNames {
+public final class PropertyNames {
     private static final String PREFIX = "heddle.";
     /** The known names, including the Maven plugin's {@code schedules}, which looks like a typo. */
     private static final List<String> NAMES =
-            List.of("seed", "executions", "time", "jobs", "faults", "latency", "schedule", "schedules");
+            List.of("seed", "executions", "time", "jobs", "faults", "latency", "schedule", "schedules", "test");
     /** The scenario-specific settings, which cannot be overridden globally. */
     private static final List<String> FIXED =
             List.of("nodes", "network", "timing", "bugs", "options", "invariants", "strategy", "corpus");
@@ -22,6 +24,20 @@ final class PropertyNames {
     /** Returns the environment variable that stands for a property: {@code HEDDLE_SEED} for {@code heddle.seed}. */
     static String variable(String property) {
         return property.replace('.', '_').toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns a setting from a source of properties, or else from its environment variable. */
+    public static Optional<String> setting(String name, UnaryOperator<String> given, Map<String, String> environment) {
+        return Optional.ofNullable(given.apply(name)).or(() -> Optional.ofNullable(environment.get(variable(name))));
+    }
+
+    /** Parses the value of a setting. */
+    public static long number(String name, String text) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new UsageException(name + " must be a number, was '" + text + "'", e);
+        }
     }
 
     /** Rejects likely typos. Ignores other unknown names, which may belong to the Maven plugin or the user. */

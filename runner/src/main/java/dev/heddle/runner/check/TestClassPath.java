@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds the class path of a test, independent of the build tool or IDE. */
-final class TestClassPath {
+public final class TestClassPath {
     private TestClassPath() {}
 
     /**
      * Returns the existing folders and jars. Those of the test's own loader come first, because the JVM's class path
      * may be that of a build tool with other versions of the same classes.
      */
-    static List<Path> of(Class<?> test) {
+    public static List<Path> of(Class<?> test) {
         Set<Path> paths = new LinkedHashSet<>();
         for (ClassLoader loader = test.getClassLoader(); loader != null; loader = loader.getParent()) {
             if (loader instanceof URLClassLoader urls) {

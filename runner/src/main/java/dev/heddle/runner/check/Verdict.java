@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * @param stack the stack trace of failures
  */
 public record Verdict(String testClass, String method, StackTraceElement[] stack) {
-    static final RunListener NOTES = new RunListener() {
+    /** Prints notes to standard error. */
+    public static final RunListener NOTES = new RunListener() {
         @Override
         public void note(String message) {
             System.err.println("heddle: " + message);

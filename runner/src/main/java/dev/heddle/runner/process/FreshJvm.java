@@ -30,6 +30,7 @@ public final class FreshJvm {
     private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private final String mainClass;
+    private final String classPath;
     private final TemporaryFolders folders = new TemporaryFolders();
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
 
@@ -42,7 +43,13 @@ public final class FreshJvm {
     }
 
     public FreshJvm(String mainClass) {
+        this(mainClass, CLASS_PATH);
+    }
+
+    /** Creates JVMs with another class path than that of this JVM. */
+    public FreshJvm(String mainClass, String classPath) {
         this.mainClass = mainClass;
+        this.classPath = classPath;
     }
 
     /** Runs the program and waits for its end. */
@@ -53,7 +60,7 @@ public final class FreshJvm {
         try {
             List<String> flags = new ArrayList<>(moreFlags);
             flags.add(AgentJar.flag(folder.resolve("agent.jar")));
-            List<String> command = command(mainClass, flags, arguments);
+            List<String> command = command(flags, arguments);
             Process process = new ProcessBuilder(command)
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile())
@@ -88,7 +95,7 @@ public final class FreshJvm {
     }
 
     /** Returns the command line of a JVM with the binary, flags and class path of this one. */
-    static List<String> command(String mainClass, List<String> moreFlags, List<String> arguments) {
+    List<String> command(List<String> moreFlags, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -96,7 +103,7 @@ public final class FreshJvm {
                 .forEach(command::add);
         command.addAll(moreFlags);
         command.add("-cp");
-        command.add(CLASS_PATH);
+        command.add(classPath);
         command.add(mainClass);
         command.addAll(arguments);
         return command;

@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.runner.schedule.Corpus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +17,15 @@ class CorpusTest {
         Path full = Files.writeString(folder.resolve("b.schedule"), "target: Shop#sells");
         Files.writeString(folder.resolve("c.schedule"), "target: Shopper");
 
-        assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "sells")).schedules());
-        assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "")).schedules());
-        assertEquals(List.of(plain), new Corpus(folder, new ScenarioName("Shop", "buys")).schedules());
+        assertEquals(List.of(plain, full),
+                new Corpus(folder, new ScenarioName("Shop", "sells")::isNamedBy).schedules());
+        assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "")::isNamedBy).schedules());
+        assertEquals(List.of(plain), new Corpus(folder, new ScenarioName("Shop", "buys")::isNamedBy).schedules());
     }
 
     @Test
     void findsTheSchedulesOfAScenarioWithANonAsciiName(@TempDir Path corpus) throws IOException {
         Path file = Files.writeString(corpus.resolve("a.schedule"), "heddle-schedule 2\ntarget: Shop#zählt\n");
-        assertEquals(List.of(file), new Corpus(corpus, new ScenarioName("Shop", "zählt")).schedules());
+        assertEquals(List.of(file), new Corpus(corpus, new ScenarioName("Shop", "zählt")::isNamedBy).schedules());
     }
 }

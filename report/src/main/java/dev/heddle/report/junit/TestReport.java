@@ -1,4 +1,4 @@
-package dev.heddle.maven;
+package dev.heddle.report.junit;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +12,9 @@ import java.util.Locale;
  *
  * @param name the name of the suite and its file
  */
-record TestReport(String name, List<Case> cases) {
+public record TestReport(String name, List<Case> cases) {
     /** The result of a case. */
-    enum Status {
+    public enum Status {
         PASSED,
         FAILED,
         ERROR,
@@ -27,35 +27,30 @@ record TestReport(String name, List<Case> cases) {
      * @param message one line, empty if the case passed
      * @param text the details
      */
-    record Case(String name, double seconds, Status status, String message, String text) {
-        /** Returns the case as the runner has judged it. A result without a judged case is an error. */
-        static Case of(String name, ResultJson result) {
-            ResultJson judged = result.object("case");
-            return result.has("case")
-                    ? new Case(name, result.number("seconds"), Status.valueOf(judged.text("status")),
-                            judged.text("message"), String.join("\n", judged.texts("details")))
-                    : new Case(name, result.number("seconds"), Status.ERROR, result.text("message"), "");
-        }
-
+    public record Case(String name, double seconds, Status status, String message, String text) {
         /** Returns the case with a line that names its report page. */
-        Case shownIn(Object page) {
+        public Case shownIn(Object page) {
             return new Case(name, seconds, status, message, text + "\nlook at it: " + page);
         }
     }
 
     /** Returns the messages of the errors. */
-    List<String> errors() {
+    public List<String> errors() {
         return cases.stream().filter(c -> c.status() == Status.ERROR).map(Case::message).toList();
     }
 
-    /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports, and {@code <name>.md}. */
-    void write(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve("TEST-" + name + ".xml"), xml());
+    /** Writes {@code TEST-<name>.xml} and {@code <name>.md}. */
+    public void write(Path folder) throws IOException {
+        writeXml(folder);
         Files.writeString(folder.resolve(name + ".md"), markdown());
     }
 
-    String xml() {
+    /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports. */
+    public void writeXml(Path folder) throws IOException {
+        Files.writeString(Files.createDirectories(folder).resolve("TEST-" + name + ".xml"), xml());
+    }
+
+    public String xml() {
         List<String> lines = new ArrayList<>();
         lines.add("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
         lines.add(String.format(Locale.ROOT,
@@ -87,7 +82,7 @@ record TestReport(String name, List<Case> cases) {
     }
 
     /** Returns a section for a summary in Markdown. */
-    String markdown() {
+    public String markdown() {
         StringBuilder text = new StringBuilder("## Heddle: " + name + "\n\n| | test | |\n|---|---|---|\n");
         for (Case c : cases) {
             text.append("| ").append(c.status().name().toLowerCase(Locale.ROOT)).append(" | ").append(cell(c.name()))

@@ -1,4 +1,4 @@
-package dev.heddle.runner.check;
+package dev.heddle.runner.schedule;
 
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -6,18 +6,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * A folder of schedules, possibly of several scenarios.
  *
- * @param scenario the scenario under test
+ * @param target accepts the names of the targets whose schedules are wanted
  */
-record Corpus(Path folder, ScenarioName scenario) {
+public record Corpus(Path folder, Predicate<String> target) {
     private static final String SUFFIX = ".schedule";
 
-    /** Returns the schedules that name this scenario or no target, sorted by path. */
-    List<Path> schedules() {
+    /** Returns the schedules that name a wanted target or no target, sorted by path. */
+    public List<Path> schedules() {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -29,7 +30,7 @@ record Corpus(Path folder, ScenarioName scenario) {
     }
 
     /** Returns the path of a schedule within the folder. */
-    String name(Path schedule) {
+    public String name(Path schedule) {
         return folder.relativize(schedule).toString().replace('\\', '/');
     }
 
@@ -40,7 +41,7 @@ record Corpus(Path folder, ScenarioName scenario) {
                     .filter(line -> line.startsWith("target:"))
                     .map(line -> line.substring("target:".length()).strip())
                     .toList();
-            return targets.isEmpty() || targets.stream().anyMatch(scenario::isNamedBy);
+            return targets.isEmpty() || targets.stream().anyMatch(target);
         } catch (IOException e) {
             throw new UsageException(file + " cannot be read: " + e.getMessage(), e);
         }

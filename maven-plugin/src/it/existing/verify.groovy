@@ -1,0 +1,8 @@
+// The POM does not mention Heddle, and the tests are not compiled yet.
+def log = new File(basedir, 'build.log').text
+assert log.contains('flaky: com.example.FuturesTest#racy fails in')
+assert log.contains('It passes if')
+assert log =~ /replay it with: mvn dev.heddle:heddle-maven-plugin:\S+:test -Dheddle.schedule=target.heddle.test/
+assert log.contains('2 tests, 30 orders each: 1 flaky, 1 passed')
+assert new File(basedir, 'target/heddle-reports/TEST-com.example.FuturesTest.xml').text.contains('failures="1"')
+return true

@@ -1,0 +1,2 @@
+/** Results in JUnit's XML, which CI servers read. */
+package dev.heddle.report.junit;

@@ -1,0 +1,152 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.UsageException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the tests of one class in many orders, and counts their results.
+ *
+ * <p>Each execution runs the whole class, as a build would. So fixtures keep their meaning, and tests may build on each
+ * other.
+ */
+final class ClassSearch {
+    private final TestExecutor executor;
+    private final SuiteOptions options;
+    private final Map<String, TestTally> tallies = new LinkedHashMap<>();
+
+    /** The names by which the framework can select tests, in order. */
+    private final Set<String> known = new LinkedHashSet<>();
+    private final Set<String> rejected = new LinkedHashSet<>();
+    private TestSelection selection;
+
+    private ClassSearch(TestExecutor executor, TestSelection selection, SuiteOptions options) {
+        this.executor = executor;
+        this.selection = selection;
+        this.options = options;
+    }
+
+    /** Returns the results by the names of the tests. A test that never ran has an empty tally. */
+    static Map<String, TestTally> run(
+            TestExecutor executor, TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
+        ClassSearch search = new ClassSearch(executor, selection, options);
+        options.kept().forEach(search::replayIfSelected);
+        for (int i = 0; i < options.executions() && !search.isOver() && !stopped.getAsBoolean(); i++) {
+            search.execute(i);
+        }
+        search.known.stream().filter(test -> !covers(search.tallies.keySet(), test)).forEach(search::tally);
+        search.rejected.forEach(search::rejectOtherInvocations);
+        return search.tallies;
+    }
+
+    private void replayIfSelected(Schedule kept) {
+        TestSelection subject = Order.subject(kept.header());
+        for (String test : subject.tests()) {
+            if (subject.className().equals(selection.className()) && selection.includes(test)) {
+                Trial trial = executor.replay(Order.of(kept), test);
+                if (trial.tests().contains(test) || trial.passed(test)) {
+                    tally(test).addKept(test, trial);
+                } else if (trial.tests().contains(TestProgress.FIXTURE)) {
+                    tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
+                } else if (options.executions() == 0) {
+                    throw new UsageException("the schedule is about the test '" + test + "', which "
+                            + subject.className() + " does not have; correct its target");
+                }
+            }
+        }
+    }
+
+    private boolean isOver() {
+        return rejected.contains(TestProgress.FIXTURE) || !rejected.isEmpty() && without(rejected).isEmpty();
+    }
+
+    /** Runs the tests in one order. If a test is rejected or does not end, runs that order again without the test. */
+    private void execute(int number) {
+        Set<String> counted = new HashSet<>();
+        Set<String> leftOut = new HashSet<>(rejected);
+        boolean again = true;
+        while (again) {
+            TestSelection next = leftOut.isEmpty() ? selection : selection.with(without(leftOut));
+            Trial trial = executor.search(next, "", new NumberedExecution(options.seed(), number));
+            TestProgress progress = trial.progress();
+            if (!progress.isComplete() && progress.planned().isEmpty() && learnNames()) {
+                continue;
+            }
+            known.addAll(progress.planned().isEmpty() ? trial.tests() : progress.planned());
+            known.remove(TestProgress.FIXTURE);
+            count(trial, number, counted);
+            List<String> obstacles = obstacles(trial);
+            again = leftOut.addAll(obstacles) && !obstacles.contains(TestProgress.FIXTURE)
+                    && without(leftOut).stream().anyMatch(test -> !covers(counted, test));
+            if (trial.passed(TestProgress.FIXTURE) && !again && !counted.contains(TestProgress.FIXTURE)) {
+                tally(TestProgress.FIXTURE).add(TestProgress.FIXTURE, trial, number);
+            }
+        }
+    }
+
+    /** Returns the tests that were rejected, and the test that has ended the execution early. */
+    private static List<String> obstacles(Trial trial) {
+        List<String> tests = trial.tests();
+        return tests.stream().filter(test -> trial.rejection(test) != null
+                || !trial.progress().isComplete() && test.equals(tests.get(tests.size() - 1))).toList();
+    }
+
+    /** Selects all tests by name, so that a framework can tell which test hangs. Returns false if that fails. */
+    private boolean learnNames() {
+        if (!selection.tests().isEmpty()) {
+            return false;
+        }
+        Order listing = new Order(selection.with(List.of(TestSelection.LIST)), 0, List.of());
+        selection = selection.with(executor.replay(listing, "").progress().planned());
+        return !selection.tests().isEmpty();
+    }
+
+    /** Counts new results. After a rejected test, counts only rejections, because that test may affect the others. */
+    private void count(Trial trial, int number, Set<String> counted) {
+        boolean trusted = true;
+        for (String test : trial.tests()) {
+            if (trial.rejection(test) != null) {
+                rejected.add(test);
+                trusted = false;
+            } else if (!trusted) {
+                tally(test);
+                continue;
+            }
+            if (counted.add(test)) {
+                tally(test).add(test, trial, number);
+            }
+        }
+    }
+
+    /** Rejects all invocations of a method that was left out, because a framework cannot leave out just one. */
+    private void rejectOtherInvocations(String invocation) {
+        String method = TestSelection.method(invocation);
+        tallies.forEach((test, tally) -> {
+            if (known.contains(method) && TestSelection.method(test).equals(method)) {
+                tally.rejection = tallies.get(invocation).rejection;
+            }
+        });
+    }
+
+    private List<String> without(Set<String> tests) {
+        return known.stream().filter(test -> !covers(tests, test)).toList();
+    }
+
+    /** Returns true if a set has a test, or one of its invocations. */
+    private static boolean covers(Set<String> tests, String test) {
+        return tests.contains(test) || tests.stream().map(TestSelection::method).anyMatch(test::equals);
+    }
+
+    private TestTally tally(String test) {
+        return tallies.computeIfAbsent(test, any -> new TestTally());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.report.SpaceTime;
+import dev.heddle.report.page.RecordedExecution;
+import dev.heddle.report.page.ReportPage;
+import dev.heddle.runner.RunFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Saves the schedule and the report page of a test's failure. */
+record FailureFiles(SuiteOptions options, Consumer<String> notes) {
+    private static final int MAX_NAME = 120;
+
+    /** Saves an order. Returns its file, or null if the schedule could only be printed. */
+    Path saveSchedule(String test, Trial failing) {
+        Schedule schedule = schedule(test, failing);
+        return files(schedule).saveSchedule(name(test) + ".schedule",
+                ScheduleFormat.write(schedule, List.of(failing.failures().get(test).violation().detail())));
+    }
+
+    /** Saves the page of a diagnosis. Returns its file, or null. */
+    Path savePage(String test, Diagnosis diagnosis, String replay) {
+        Trial failing = diagnosis.failing().trial();
+        Schedule schedule = schedule(test, failing);
+        Outcome failed = new Outcome.Violated(failing.failures().get(test).violation());
+        List<RecordedExecution> executions = new ArrayList<>(List.of(new RecordedExecution(
+                "failing", new SpaceTime(schedule, diagnosis.failing().record(), failed), null, diagnosis.lines())));
+        if (diagnosis.passing() != null) {
+            Schedule passing = diagnosis.passing().trial().order().schedule(test);
+            executions.add(new RecordedExecution("passing",
+                    new SpaceTime(passing, diagnosis.passing().record(), new Outcome.Passed()), null, List.of()));
+        }
+        return files(schedule).save(
+                name(test) + ".html", new ReportPage(executions, replay, "../" + SuiteReports.SUMMARY).html());
+    }
+
+    private static Schedule schedule(String test, Trial failing) {
+        Schedule schedule = failing.order().schedule(test);
+        String shape = failing.failures().get(test).violation().shape();
+        return new Schedule(schedule.header().withViolation(shape), schedule.events());
+    }
+
+    private RunFiles files(Schedule schedule) {
+        String className = Order.subject(schedule.header()).className();
+        return RunFiles.in(options.out().resolve(className.replace('$', '.')), schedule.header(), notes);
+    }
+
+    /** Returns a file name. A test's name that cannot be one gets a hash, so that two tests never share a file. */
+    private static String name(String test) {
+        String safe = test.replaceAll("[^A-Za-z0-9._-]+", "_");
+        return safe.equals(test) && safe.length() <= MAX_NAME
+                ? safe
+                : safe.substring(0, Math.min(safe.length(), MAX_NAME)) + "-" + Integer.toHexString(test.hashCode());
+    }
+}

@@ -1,0 +1,74 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.fault.End;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.world.At;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * All that is needed to repeat one execution of some tests.
+ *
+ * @param seed the seed of the tests' own random numbers
+ * @param deviations the differences from the {@linkplain Deviations fixed order}
+ */
+record Order(TestSelection selection, long seed, List<Event> deviations) {
+    /** The beginning of the name of a target that is a test. */
+    static final String TARGET = "test:";
+
+    /** The target option that names all tests that run: one on each line, or {@link #WHOLE_CLASS}. */
+    static final String WITH = "with";
+    private static final String WHOLE_CLASS = "class";
+
+    /** The last event of each schedule. It is never reached, because an execution ends with its tests. */
+    private static final Event END = new At(TimeUnit.SECONDS.toNanos(1_000_000), new End());
+
+    Order {
+        deviations = List.copyOf(deviations);
+    }
+
+    /** Returns the order that a schedule describes. */
+    static Order of(Schedule schedule) {
+        Header header = schedule.header();
+        return new Order(selection(subject(header), header.targetOptions()), header.seed(),
+                schedule.events().stream().map(At::plain).filter(event -> !event.last()).toList());
+    }
+
+    /** Returns the test that a schedule is about. */
+    static TestSelection subject(Header header) {
+        return TestSelection.parse(header.target().substring(TARGET.length()));
+    }
+
+    /** Returns the tests that run for a target with these options. */
+    static TestSelection selection(TestSelection subject, Map<String, String> options) {
+        String with = options.get(WITH);
+        return with == null ? subject : subject.with(with.equals(WHOLE_CLASS) ? List.of() : with.lines().toList());
+    }
+
+    Order with(List<Event> others) {
+        return new Order(selection, seed, others);
+    }
+
+    /** Returns the events of a schedule. */
+    List<Event> events() {
+        return Stream.concat(deviations.stream().map(event -> new At(0, event)), Stream.of(END)).toList();
+    }
+
+    /** Returns the schedule that shows the result of one test. */
+    Schedule schedule(String test) {
+        SortedMap<String, String> options = new TreeMap<>();
+        if (!selection.tests().equals(List.of(test))) {
+            options.put(WITH, selection.tests().isEmpty() ? WHOLE_CLASS : String.join("\n", selection.tests()));
+        }
+        Header header = Header.of(TARGET + selection.className() + "#" + test, 1, seed);
+        return new Schedule(header.withTiming(Timing.SIMULATED).withTargetOptions(options), events());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.schedule.Corpus;
+import dev.heddle.runner.schedule.ScheduleFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The settings of a run of existing tests.
+ *
+ * @param executions the number of orders in which each class runs. The first is the fixed order; 0 only replays.
+ * @param kept the schedules that are replayed first
+ * @param out the folder for schedules and pages
+ * @param replayCommand returns the command that replays a saved schedule
+ */
+public record SuiteOptions(
+        List<Path> classPath, long seed, int executions, List<Schedule> kept, Path out,
+        Function<Path, String> replayCommand) {
+    /** The default number of orders. */
+    public static final int EXECUTIONS = 100;
+
+    /** The default folder of kept schedules. */
+    public static final String CORPUS = "src/test/heddle";
+
+    public SuiteOptions {
+        classPath = List.copyOf(classPath);
+        kept = List.copyOf(kept);
+    }
+
+    /** Returns the schedules of tests in a folder, which need not exist. */
+    public static List<Schedule> corpus(Path folder) {
+        return new Corpus(folder, TestSource::names).schedules().stream()
+                .map(file -> ScheduleFile.read(file.toString()).schedule())
+                .filter(schedule -> TestSource.names(schedule.header().target())).toList();
+    }
+
+    /**
+     * Reads the schedule of a test.
+     *
+     * @throws UsageException if the file is unreadable or belongs to a scenario
+     */
+    public static Schedule read(String file) {
+        Schedule schedule = ScheduleFile.read(file).schedule();
+        if (!TestSource.names(schedule.header().target())) {
+            throw new UsageException(file + " is a schedule of the scenario " + schedule.header().target()
+                    + ", not of a test; run it with the command replay");
+        }
+        return schedule;
+    }
+
+    /** Returns the test that a schedule is about. */
+    public static TestSelection subject(Schedule schedule) {
+        return Order.subject(schedule.header());
+    }
+}

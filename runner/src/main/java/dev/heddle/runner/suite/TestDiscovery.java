@@ -1,0 +1,121 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.suite.TestFramework;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.loading.PlainClassLoader;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the test classes on a class path, without running or rewriting them. */
+public final class TestDiscovery {
+    /** The names of the classes in a jar that may be tests. In a folder, every class may be one. */
+    private static final Pattern IN_JAR = Pattern.compile(
+            "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.)"
+                    + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
+
+    private final List<Path> classPath;
+    private final List<Path> scanned;
+
+    /** @param scanned the folders and jars in which tests are looked for */
+    public TestDiscovery(List<Path> classPath, List<Path> scanned) {
+        this.classPath = classPath;
+        this.scanned = scanned;
+    }
+
+    /**
+     * Returns the selected tests, sorted by class.
+     *
+     * @param names each {@code CLASS} or {@code CLASS#TEST}; none for all. A class may be given without its package,
+     *     and {@code *} stands for any text.
+     * @param excluded classes that are left out, in the same form
+     * @throws UsageException if a name without {@code *} fits no class with tests
+     */
+    public List<TestSelection> find(List<String> names, List<String> excluded) {
+        List<Pattern> exclusions = excluded.stream().map(TestDiscovery::pattern).toList();
+        List<String> candidates = candidates().filter(name -> exclusions.stream()
+                .noneMatch(exclusion -> exclusion.matcher(name).matches())).toList();
+        SortedMap<String, TestSelection> found = new TreeMap<>();
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
+            thread.setContextClassLoader(loader);
+            TestFramework frameworks = TestLoader.frameworks(loader);
+            for (String name : names.isEmpty() ? List.of("*") : names) {
+                TestSelection wanted = TestSelection.parse(name);
+                for (String type : classes(wanted.className(), candidates, loader, frameworks)) {
+                    found.merge(type, new TestSelection(type, wanted.tests()), TestDiscovery::union);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+        return List.copyOf(found.values());
+    }
+
+    private Stream<String> candidates() {
+        return scanned.stream().flatMap(entry -> TargetClassPath.classNames(entry).stream()
+                .filter(name -> Files.isDirectory(entry) ? name.matches("[^$-]*") : IN_JAR.matcher(name).matches()));
+    }
+
+    private List<String> classes(String name, List<String> candidates, ClassLoader loader, TestFramework frameworks) {
+        boolean exact = loader.getResource(name.replace('.', '/') + ".class") != null;
+        List<String> matching =
+                exact ? List.of(name) : candidates.stream().filter(pattern(name).asMatchPredicate()).toList();
+        List<String> withTests = matching.stream()
+                .filter(type -> hasTests(type, loader, frameworks, !name.contains("*"))).toList();
+        if (withTests.isEmpty() && !name.contains("*")) {
+            List<String> known = candidates.stream()
+                    .map(type -> name.contains(".") ? type : type.substring(type.lastIndexOf('.') + 1)).toList();
+            throw matching.isEmpty()
+                    ? new UsageException(
+                            "there is no class '" + name + "' on the class path" + Likeness.hint(name, known))
+                    : noTests(matching.get(0));
+        }
+        return withTests;
+    }
+
+    /**
+     * Returns true also for a test that cannot be loaded, so that it gets a verdict with the reason. In jars, that is
+     * so only if the user has named the class.
+     */
+    private static boolean hasTests(String name, ClassLoader loader, TestFramework frameworks, boolean named) {
+        try {
+            return frameworks.hasTests(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError | RuntimeException e) {
+            URL file = loader.getResource(name.replace('.', '/') + ".class");
+            return named || e instanceof RuntimeException
+                    || IN_JAR.matcher(name).matches() && file.getProtocol().equals("file");
+        }
+    }
+
+    static UsageException noTests(String className) {
+        return new UsageException(className + " has no tests that Heddle can run; it needs JUnit 5 with its engine"
+                + " (junit-jupiter), JUnit 4, ScalaTest or MUnit on the class path");
+    }
+
+    private static Pattern pattern(String name) {
+        return Pattern.compile("(.*\\.)?" + Stream.of(name.replaceFirst("^\\*\\.", "").split("\\*", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(name.contains(".") ? ".*" : "[^.]*")));
+    }
+
+    private static TestSelection union(TestSelection one, TestSelection other) {
+        return one.with(one.tests().isEmpty() || other.tests().isEmpty()
+                ? List.of()
+                : Stream.concat(one.tests().stream(), other.tests().stream()).distinct().toList());
+    }
+}

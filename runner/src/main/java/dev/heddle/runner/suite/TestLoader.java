@@ -1,0 +1,76 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.suite.TestFramework;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.StaticState;
+import dev.heddle.loading.LoadingException;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.UsageException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** One copy of the classes of the tests, with the test frameworks that are among them. */
+final class TestLoader implements AutoCloseable {
+    private static final String FRAMEWORKS = "dev.heddle.frameworks.InstalledFrameworks";
+    private static final String TEST_TARGET = "dev.heddle.akka.testing.TestTarget";
+
+    private final TargetClassPath classes;
+    private final TestFramework frameworks;
+
+    /** @throws UsageException if the class path is not usable */
+    TestLoader(List<Path> classPath) {
+        try {
+            classes = TargetClassPath.open(classPath, getClass().getClassLoader());
+        } catch (LoadingException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
+        frameworks = observing(() -> frameworks(classes.loader()));
+    }
+
+    /** Returns the test frameworks that a class loader has. */
+    static TestFramework frameworks(ClassLoader loader) {
+        try {
+            return (TestFramework) loader.loadClass(FRAMEWORKS).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new UsageException("the test frameworks cannot be loaded: " + Objects.toString(e.getCause(), "" + e)
+                    + "; does the class path have several versions of them?", e);
+        }
+    }
+
+    private <T> T observing(Supplier<T> code) {
+        return SimulatedJvm.define(new StaticState(), classes.loader(), code);
+    }
+
+    /** @throws UsageException if the class is missing or has no tests */
+    TestProgram program(TestSelection selection) {
+        try {
+            Class<?> type = classes.load(selection.className());
+            if (!observing(() -> frameworks.hasTests(type))) {
+                throw TestDiscovery.noTests(selection.className());
+            }
+            return new TestProgram(type, frameworks, selection, classes::isApplication);
+        } catch (LoadingException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
+    }
+
+    /** @param focus the test whose failure is a violation and whose end ends the execution; empty for none */
+    Target target(TestProgram program, String focus) {
+        try {
+            return (Target) classes.load(TEST_TARGET).getConstructor(TestProgram.class, String.class)
+                    .newInstance(program, focus);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        classes.close();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.TargetSource;
+import dev.heddle.runner.UsageException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** A test as the target {@code test:CLASS#TEST}, so that its schedules can be replayed, shown and debugged. */
+public final class TestSource implements TargetSource {
+    private final TestSelection subject;
+    private final List<Path> classPath;
+    private final List<TestLoader> loaders = new CopyOnWriteArrayList<>();
+    private final TargetFactory first;
+    private final AtomicBoolean firstTaken = new AtomicBoolean();
+
+    /** @param target a name for which {@link #names} is true */
+    public TestSource(String target, List<Path> classPath) {
+        subject = Order.subject(Header.of(target, 1, 0));
+        this.classPath = classPath;
+        if (subject.tests().isEmpty()) {
+            throw new UsageException("the target '" + target + "' names no test; write test:CLASS#TEST");
+        }
+        first = load();
+    }
+
+    /** Returns true if the name of a target stands for a test. */
+    public static boolean names(String target) {
+        return target.startsWith(Order.TARGET);
+    }
+
+    @Override
+    public TargetFactory factory() {
+        return first;
+    }
+
+    @Override
+    public TargetFactory another() {
+        return firstTaken.getAndSet(true) ? load() : first;
+    }
+
+    private TargetFactory load() {
+        TestLoader loader = new TestLoader(classPath);
+        loaders.add(loader);
+        return new TargetFactory() {
+            @Override
+            public List<Option> options() {
+                return List.of(new Option(Order.WITH, "class", "run the other tests of the class too"));
+            }
+
+            @Override
+            public List<Bug> bugs() {
+                return List.of();
+            }
+
+            @Override
+            public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
+                return loader.target(loader.program(Order.selection(subject, options)), subject.tests().get(0));
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        loaders.forEach(TestLoader::close);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.ExecutionRecorder;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Arrive;
+import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.world.StepId;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Records one execution of tests. */
+final class TestStepRecorder implements StepListener {
+    private final ExecutionRecorder recorder = new ExecutionRecorder();
+    private final List<TestStep> steps = new ArrayList<>();
+
+    /** The origins of all messages, timers and tasks, by their serial numbers. */
+    private final List<Creation> creations = new ArrayList<>();
+    private String place = "";
+
+    /** @param id the name that a timer got when it was armed; possibly null for others */
+    private record Creation(int step, StepId id) {}
+
+    /** Called at each line of the user's code at which it could be preempted. */
+    void reached(String line) {
+        place = place.isEmpty() && line.contains(":") ? line : place;
+    }
+
+    @Override
+    public void stepped(Action action, World world) {
+        recorder.stepped(action, world);
+        Action performed = action instanceof Arrive.Arrival arrival ? arrival.pending() : action;
+        if (performed instanceof Pending pending && pending.id() != null) {
+            Creation creation = creations.get((int) pending.serial());
+            List<StepId> ids = Stream.of(creation.id, action == pending ? pending.id() : null)
+                    .filter(Objects::nonNull).distinct().toList();
+            steps.add(new TestStep(world.history().steps(), ids, action.toEvent(), creation.step,
+                    pending.isInternal(), place, world.log().lines()));
+        }
+        List<Pending> created = world.history().created();
+        while (creations.size() < created.size()) {
+            creations.add(new Creation(steps.size() - 1, created.get(creations.size()).id()));
+        }
+        place = "";
+    }
+
+    @Override
+    public boolean recordsLog() {
+        return true;
+    }
+
+    List<TestStep> steps() {
+        return steps;
+    }
+
+    ExecutionRecord record() {
+        return recorder.record();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.world.UncontrolledBehavior;
+
+/** The results of one test so far. */
+final class TestTally {
+    /** The number of executions in which the test has passed or failed. */
+    int executions;
+    int failures;
+    Integer firstFailed;
+    UncontrolledBehavior rejection;
+
+    /** True if the framework has skipped the test on purpose. */
+    boolean skipped;
+
+    /** A failing trial, if possible one in which no other test has failed before; or null. */
+    Trial failing;
+
+    /** True if {@link #failing} is the replay of a kept schedule. */
+    boolean kept;
+
+    /** A passing trial, or null. */
+    Trial passing;
+
+    /** Counts the result of an execution of the search. */
+    void add(String test, Trial trial, int execution) {
+        executions += trial.passed(test) || trial.failed(test) ? 1 : 0;
+        if (trial.failed(test)) {
+            failures++;
+            firstFailed = firstFailed == null ? execution : firstFailed;
+            boolean independent = trial.failedBefore(test).isEmpty();
+            if (failing == null || !kept && independent && failing.failedBefore(test).isPresent()) {
+                failing = trial;
+            }
+        } else {
+            addOther(test, trial);
+        }
+    }
+
+    /** Records the result of a kept schedule. */
+    void addKept(String test, Trial trial) {
+        if (trial.failed(test)) {
+            failing = trial;
+            kept = true;
+        } else {
+            addOther(test, trial);
+        }
+    }
+
+    private void addOther(String test, Trial trial) {
+        if (trial.passed(test)) {
+            passing = passing == null ? trial : passing;
+        } else if (trial.rejection(test) != null) {
+            rejection = trial.rejection(test);
+        } else {
+            skipped = true;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.heddle.runner.suite;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The result of one test in all its executions.
+ *
+ * @param message one line about a test that has not passed, otherwise an empty text
+ * @param details further lines, such as the explanation of a failure
+ * @param files the saved failure, or null
+ */
+public record TestVerdict(
+        String className, String test, Kind outcome, Executions executions, String message, List<String> details,
+        Saved files) {
+    /** The outcomes, the worst first. */
+    public enum Kind {
+        /** The test has failed in all orders that were tried. */
+        FAILED,
+        /** The test has failed in some orders. */
+        FLAKY,
+        /** The test does something that cannot be controlled. */
+        REJECTED,
+        PASSED,
+        SKIPPED;
+
+        /** Returns the name in reports and in JSON. */
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * The executions of a test.
+     *
+     * @param firstFailed the number of the first that failed, from 0; null if none did
+     * @param seconds the test's share of the real time that its class took
+     */
+    public record Executions(int count, int failed, Integer firstFailed, double seconds) {}
+
+    /** The files of a failure. Each is null if it could not be written. */
+    public record Saved(Path schedule, Path page) {}
+
+    public TestVerdict {
+        details = List.copyOf(details);
+    }
+
+    /** Returns {@code CLASS#TEST}. */
+    public String name() {
+        return className + "#" + test;
+    }
+
+    /** Returns true if the test is flaky or has failed. */
+    public boolean isFailure() {
+        return outcome == Kind.FAILED || outcome == Kind.FLAKY;
+    }
+
+    /** Returns the verdict in one line. */
+    public String headline() {
+        return outcome.id() + ": " + name() + (message.isEmpty() ? "" : " " + message);
+    }
+
+    /** Returns the headline and the indented details. */
+    public List<String> lines() {
+        return Stream.concat(Stream.of(headline()), details.stream().map(line -> "  " + line)).toList();
+    }
+}

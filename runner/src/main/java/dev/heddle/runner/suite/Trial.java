@@ -1,0 +1,50 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult;
+import dev.heddle.harness.world.UncontrolledBehavior;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One execution of some tests, with its results.
+ *
+ * @param failures the failures by the names of their tests
+ * @param steps the number of steps that the execution took
+ */
+record Trial(Order order, TestProgress progress, Map<String, TestFailure> failures, long steps) {
+    /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
+    boolean passed(String test) {
+        TestResult result = progress.results().get(test);
+        return result == null
+                ? test.equals(TestProgress.FIXTURE) && progress.isComplete()
+                : result.status() == TestResult.Status.PASSED;
+    }
+
+    boolean failed(String test) {
+        return failures.containsKey(test);
+    }
+
+    /** Returns the reason why a test was rejected, or null. */
+    UncontrolledBehavior rejection(String test) {
+        TestResult result = progress.results().get(test);
+        return result == null ? null : result.uncontrolled();
+    }
+
+    /** Returns the names of the tests that have a result, in the order in which they ran. */
+    List<String> tests() {
+        return List.copyOf(progress.results().keySet());
+    }
+
+    /** Returns true if a test has failed with the same type of exception, at the same line, as in another trial. */
+    boolean failedAs(Trial other, String test) {
+        return failed(test) && failures.get(test).violation().sameShape(other.failures.get(test).violation());
+    }
+
+    /** Returns the first test that failed, if that is not the given one. */
+    Optional<String> failedBefore(String test) {
+        return failures.keySet().stream().findFirst().filter(first -> !first.equals(test));
+    }
+}
