@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>heddle-junit</artifactId>
-  <name>Heddle: JUnit 5</name>
+  <name>Heddle: JUnit and sbt</name>
 
   <dependencies>
     <!-- Provided: users choose the adapter, with heddle-akka or heddle-pekko. Both have the API's classes. -->
@@ -33,6 +33,21 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.scala-sbt</groupId>
+      <artifactId>test-interface</artifactId>
+    </dependency>
+    <!-- Provided: the build tool or the IDE that calls an engine or a runner has them. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <scope>provided</scope>
     </dependency>
     <!-- Whoever uses this module brings the Akka under test. -->
     <dependency>

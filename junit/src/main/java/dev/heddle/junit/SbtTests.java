@@ -1,0 +1,132 @@
+package dev.heddle.junit;
+
+import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.suite.SuiteOptions;
+import dev.heddle.runner.suite.TestVerdict;
+import java.util.List;
+import java.util.stream.Stream;
+import sbt.testing.AnnotatedFingerprint;
+import sbt.testing.Event;
+import sbt.testing.EventHandler;
+import sbt.testing.Fingerprint;
+import sbt.testing.Framework;
+import sbt.testing.Logger;
+import sbt.testing.OptionalThrowable;
+import sbt.testing.Runner;
+import sbt.testing.Selector;
+import sbt.testing.Status;
+import sbt.testing.SubclassFingerprint;
+import sbt.testing.Task;
+import sbt.testing.TaskDef;
+import sbt.testing.TestSelector;
+
+/**
+ * The framework that runs all tests of an sbt build in Heddle:
+ * {@code testFrameworks := Seq(new TestFramework("dev.heddle.junit.SbtTests"))}.
+ *
+ * <p>An argument such as {@code -Dheddle.executions=1} sets a property, and any other argument selects a test by its
+ * name.
+ */
+public final class SbtTests implements Framework {
+    /** Called by sbt. */
+    public SbtTests() {}
+
+    @Override
+    public String name() {
+        return "Heddle";
+    }
+
+    @Override
+    public Fingerprint[] fingerprints() {
+        return new Fingerprint[] {
+            new Subclass("org.scalatest.Suite", false, true), new Subclass("munit.Suite", false, true),
+            new Annotated("org.junit.Test", false), new Annotated("org.junit.jupiter.api.Test", false)};
+    }
+
+    @Override
+    public Runner runner(String[] args, String[] remoteArgs, ClassLoader loader) {
+        return new Run(args, remoteArgs, loader);
+    }
+
+    private record Subclass(String superclassName, boolean isModule, boolean requireNoArgConstructor)
+            implements SubclassFingerprint {}
+
+    private record Annotated(String annotationName, boolean isModule) implements AnnotatedFingerprint {}
+
+    private record Run(String[] args, String[] remoteArgs, ClassLoader loader) implements Runner {
+        @Override
+        public Task[] tasks(TaskDef[] classes) {
+            return Stream.of(classes).map(type -> new OfClass(type, this)).toArray(Task[]::new);
+        }
+
+        @Override
+        public String done() {
+            return "";
+        }
+
+        String setting(String name) {
+            String prefix = "-D" + name + "=";
+            return Stream.of(args).filter(argument -> argument.startsWith(prefix)).findFirst()
+                    .map(argument -> argument.substring(prefix.length())).orElse(System.getProperty(name));
+        }
+    }
+
+    private record OfClass(TaskDef taskDef, Run run) implements Task {
+        @Override
+        public String[] tags() {
+            return new String[0];
+        }
+
+        @Override
+        public Task[] execute(EventHandler handler, Logger[] loggers) {
+            Stream.of(loggers).forEach(logger -> logger.info(taskDef.fullyQualifiedName() + ", in Heddle:"));
+            for (TestVerdict verdict : verdicts()) {
+                for (Logger logger : loggers) {
+                    verdict.lines().forEach(verdict.isFailure() ? logger::error : logger::info);
+                }
+                handler.handle(new Result(verdict.className(), taskDef.fingerprint(), verdict));
+            }
+            return new Task[0];
+        }
+
+        private List<TestVerdict> verdicts() {
+            List<String> tests = Stream.of(run.args).filter(argument -> !argument.startsWith("-")).toList();
+            try {
+                Class<?> type = Class.forName(taskDef.fullyQualifiedName(), false, run.loader);
+                return EmbeddedSuite.hasTests(type)
+                        ? EmbeddedSuite.judge(type, tests, SuiteOptions.EXECUTIONS, run::setting)
+                        : List.of();
+            } catch (ClassNotFoundException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    private record Result(String fullyQualifiedName, Fingerprint fingerprint, TestVerdict verdict) implements Event {
+        @Override
+        public Selector selector() {
+            return new TestSelector(verdict.test());
+        }
+
+        @Override
+        public Status status() {
+            return switch (verdict.outcome()) {
+                case FAILED, FLAKY -> Status.Failure;
+                case REJECTED, SKIPPED -> Status.Skipped;
+                case PASSED -> Status.Success;
+            };
+        }
+
+        @Override
+        public OptionalThrowable throwable() {
+            return verdict.isFailure()
+                    ? new OptionalThrowable(EmbeddedSuite.failure(verdict))
+                    : new OptionalThrowable();
+        }
+
+        @Override
+        public long duration() {
+            return Math.round(verdict.executions().seconds() * 1_000);
+        }
+    }
+}

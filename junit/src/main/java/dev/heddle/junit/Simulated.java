@@ -1,0 +1,27 @@
+package dev.heddle.junit;
+
+import dev.heddle.runner.suite.SuiteOptions;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs an ordinary JUnit 5 test, or all tests of a class, under Heddle's scheduler and in many orders. The test fails
+ * if it fails in any of them.
+ *
+ * <p>The property {@code heddle.schedule} replays a saved order, in which breakpoints work as usual. The properties
+ * {@code heddle.executions} and {@code heddle.seed} change the search.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.TYPE})
+@ExtendWith(SimulatedExtension.class)
+public @interface Simulated {
+    /** The number of orders. With 1, the order is always the same. */
+    int executions() default SuiteOptions.EXECUTIONS;
+}

@@ -1,0 +1,79 @@
+package dev.heddle.junit;
+
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.suite.SuiteOptions;
+import dev.heddle.runner.suite.TestVerdict;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/** Replaces the call of a test method with {@link Simulated} by its executions in Heddle. */
+final class SimulatedExtension implements BeforeTestExecutionCallback, InvocationInterceptor {
+    private static final ExtensionContext.Namespace VERDICTS =
+            ExtensionContext.Namespace.create(SimulatedExtension.class);
+
+    /** Runs the executions here, because a timeout of the test would limit the real time of the interceptor. */
+    @Override
+    public void beforeTestExecution(ExtensionContext context) {
+        announce(context);
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context) {
+        invocation.skip();
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context) {
+        interceptTestMethod(invocation, method, context);
+    }
+
+    /** Returns true for a class that runs as a part of its outer class. */
+    static boolean isInner(Class<?> type) {
+        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+    }
+
+    private static void announce(ExtensionContext context) {
+        Class<?> type = context.getRequiredTestClass();
+        String name = context.getRequiredTestMethod().getName();
+        while (isInner(type)) {
+            name = type.getSimpleName() + "." + name;
+            type = type.getEnclosingClass();
+        }
+        String test = name;
+        TestVerdict worst = verdicts(type, test, context).stream()
+                .filter(verdict -> TestSelection.method(verdict.test()).equals(test)
+                        || verdict.test().equals(TestProgress.FIXTURE))
+                .min(Comparator.comparing(TestVerdict::outcome))
+                .orElseThrow(() -> new TestAbortedException("the schedule that is replayed belongs to another test"));
+        if (worst.isFailure()) {
+            throw EmbeddedSuite.failure(worst);
+        } else if (worst.outcome() != TestVerdict.Kind.PASSED) {
+            throw new TestAbortedException(String.join(System.lineSeparator(), worst.lines()));
+        }
+    }
+
+    /** Runs a method with the annotation by itself, and a class with the annotation once for all its methods. */
+    @SuppressWarnings("unchecked")
+    private static List<TestVerdict> verdicts(Class<?> type, String test, ExtensionContext context) {
+        Optional<Simulated> ofMethod = AnnotationSupport.findAnnotation(context.getTestMethod(), Simulated.class);
+        List<String> tests = ofMethod.isPresent() ? List.of(test) : List.of();
+        int executions = ofMethod.or(() -> AnnotationSupport.findAnnotation(type, Simulated.class))
+                .map(Simulated::executions).orElse(SuiteOptions.EXECUTIONS);
+        return (List<TestVerdict>) context.getRoot().getStore(VERDICTS).getOrComputeIfAbsent(
+                new TestSelection(type.getName(), tests), any -> EmbeddedSuite.judge(
+                        type, tests, executions, name -> context.getConfigurationParameter(name).orElse(null)));
+    }
+}
