@@ -1,0 +1,129 @@
+package dev.heddle.examples.existing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.suite.SuiteOptions;
+import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.suite.TestVerdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the other classes of this example in Heddle, and checks the verdicts. */
+class OutcomesTest {
+    private static final String PACKAGE = OutcomesTest.class.getPackageName() + ".";
+
+    /** Returns the verdicts of a class by the names of their tests. */
+    private static Map<String, TestVerdict> judge(String name, int executions, String... settings) {
+        try {
+            Map<String, TestVerdict> verdicts = new TreeMap<>();
+            TestSelection selection = TestSelection.parse(PACKAGE + name);
+            EmbeddedSuite.judge(Class.forName(selection.className(), false, OutcomesTest.class.getClassLoader()),
+                    selection.tests(), executions,
+                    key -> settings.length > 0 && key.equals(settings[0]) ? settings[1] : null)
+                    .forEach(verdict -> verdicts.put(verdict.test(), verdict));
+            return verdicts;
+        } catch (ClassNotFoundException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static void assertOutcome(Kind expected, TestVerdict verdict) {
+        assertEquals(expected, verdict.outcome(), String.join("\n", verdict.lines()));
+    }
+
+    private static void assertSays(String text, TestVerdict verdict) {
+        assertTrue(String.join("\n", verdict.lines()).contains(text), String.join("\n", verdict.lines()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"R01TwoSenders", "R03NameReuse", "R05SenderInCallback", "R08AlsoTo", "R11SnapshotDeletion",
+        "R13EarlyLatch", "R14LateCancel", "R15MockNotAwaited"})
+    void aRaceIsFoundAndItsFixPasses(String name) {
+        Map<String, TestVerdict> verdicts = judge("ordinary." + name, 30);
+        assertOutcome(Kind.FLAKY, verdicts.get("racy"));
+        assertSays("It passes if", verdicts.get("racy"));
+        assertOutcome(Kind.PASSED, verdicts.get("fixed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ordinary.S01CausalOrder", "ordinary.S02NoMessage", "ordinary.S05Awaitility",
+        "ordinary.S07TestActorRef", "ordinary.S09LogFilters", "ordinary.S11SharedSystem", "ordinary.S12MockitoTimeout",
+        "ordinary.S16Artery", "kits.TestKits", "kits.RoutesInJunit4"})
+    void soundTestsPassInEachOrder(String name) {
+        Collection<TestVerdict> verdicts = judge(name, 10).values();
+        assertFalse(verdicts.isEmpty());
+        for (TestVerdict verdict : verdicts) {
+            assertOutcome(Kind.PASSED, verdict);
+            assertEquals(10, verdict.executions().count());
+        }
+    }
+
+    @Test
+    void nearlyAllRareRacesAreFound() {
+        List<TestVerdict> verdicts = List.copyOf(judge("rare.RareRaces", 100).values());
+        assertTrue(verdicts.stream().filter(verdict -> verdict.outcome() == Kind.FLAKY).count() >= 14,
+                verdicts.stream().map(TestVerdict::headline).toList().toString());
+    }
+
+    @Test
+    void aFailureIsExplainedInTheTermsOfTheTestAndReplays() throws IOException {
+        TestVerdict found = judge("ordinary.R03NameReuse#racy", 30).get("racy");
+        assertSays("Rooms$a gets \"lobby\", and sends \"taken\" to testProbe-1", found);
+        assertSays("R03NameReuse.java:25", found);
+        assertEquals(1, SuiteOptions.read(found.files().schedule().toString()).events().size() - 1);
+        assertTrue(Files.readString(found.files().page()).contains("taken"));
+
+        TestVerdict again = judge("ordinary.R03NameReuse", 30, "heddle.schedule", found.files().schedule().toString())
+                .get("racy");
+        assertEquals("fails in its saved schedule", again.message());
+        assertEquals(found.details(), again.details());
+    }
+
+    @Test
+    void theFixedOrderDoesNotFlake() {
+        for (String seed : List.of("1", "2", "3")) {
+            assertOutcome(Kind.PASSED, judge("ordinary.R15MockNotAwaited", 1, "heddle.seed", seed).get("racy"));
+        }
+    }
+
+    @Test
+    void scalaTestRunsThroughTheInterfaceOfSbt() {
+        Map<String, TestVerdict> verdicts = judge("kits.InScalaTest", 30);
+        assertOutcome(Kind.PASSED, verdicts.get("a future is awaited"));
+        assertOutcome(Kind.FLAKY, verdicts.get("a future is not awaited"));
+    }
+
+    @Test
+    void noTestKeepsTheOthersFromRunning() {
+        Map<String, TestVerdict> verdicts = judge("awkward.Awkward", 3);
+        assertOutcome(Kind.FAILED, verdicts.get("alwaysFails"));
+        assertSays("It does not pass on the plain runtime either.", verdicts.get("alwaysFails"));
+        assertSays("the difference is probably Heddle's own", verdicts.get("failsInVirtualTime"));
+        assertSays("the test hangs", verdicts.get("hangs"));
+        assertSays("the test hangs", verdicts.get("hangsAndIgnoresInterrupts"));
+        assertOutcome(Kind.SKIPPED, verdicts.get("isSkipped"));
+        assertOutcome(Kind.REJECTED, verdicts.get("opensASocket"));
+        assertSays("opened a socket", verdicts.get("opensASocket"));
+        assertOutcome(Kind.PASSED, verdicts.get("passes"));
+        assertEquals(3, verdicts.get("passes").executions().count());
+    }
+
+    @Test
+    void aRejectedFixtureRejectsItsTests() {
+        Map<String, TestVerdict> verdicts = judge("awkward.NeedsADatabase", 3);
+        assertSays("started a process", verdicts.get(TestProgress.FIXTURE));
+        assertOutcome(Kind.REJECTED, verdicts.get("readsARow"));
+    }
+}
