@@ -148,6 +148,15 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         previous = own.follow(this);
     }
 
+    /** Unlinks this event from earlier and later ones, so that each can be garbage collected once it has happened. */
+    final void forgetHistory() {
+        cause = null;
+        previous = null;
+        if (counter != null) {
+            counter.follow(null);
+        }
+    }
+
     /** Returns the 1-based occurrence of this text in its counter, in creation order. */
     public final int occurrence() {
         if (occurrence == 0) {

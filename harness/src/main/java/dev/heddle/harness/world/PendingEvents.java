@@ -161,8 +161,10 @@ final class PendingEvents {
             throw new PowerLoss();
         }
         pending.serial = history.size();
-        pending.cause = history.forgets() ? null : context.handled();
-        pending.previous = history.forgets() ? null : pending.previous;
+        pending.cause = context.handled();
+        if (history.forgets()) {
+            pending.forgetHistory();
+        }
         history.created(pending);
     }
 }
