@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 public final class StableText {
     /** Matches a long hash after any name, and a short one only after a class name, so that {@code key@17} stays. */
     private static final Pattern IDENTITY_HASH = Pattern.compile(
-            "@(?:(?<=[\\w$;\\]\\[)]@)[0-9a-f]{5,8}|(?<=(?:\\b[A-Z]|[$;])\\w{0,100}@|[\\])]@)[0-9a-f]{1,4})\\b");
+            "@(?:(?<=[\\w$;\\]\\[)]@)[0-9a-f]{5,8}|(?<=(?:\\b[A-Z]|[$;])\\w{0,100}@|[\\])]@)[0-9a-f]{1,4})\\b"
+                    + "(?!\\.\\d)");
     /** Matches the hash of a class loader in the JVM's own messages: {@code loader 'app' @49d1f1f1}. */
     private static final Pattern LOADER_HASH = Pattern.compile("(loader (?:'[^']*'|[\\w.$]+)) @[0-9a-f]{1,8}\\b");
     private static final Pattern LAMBDA_NUMBER = Pattern.compile("\\$\\$Lambda[$/0-9a-zA-Z]*");
