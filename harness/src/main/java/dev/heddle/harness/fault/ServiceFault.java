@@ -1,18 +1,32 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.Task;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Failure of a call to an external service or a database. A service may have carried out the call; a database has
- * stored nothing. In schedules it is a {@link ThrowFault} during the task of the call.
+ * stored nothing.
+ *
+ * <p>The fault has two forms. A {@link ThrowFault} fails the call that is due now. In a system whose calls are few
+ * among its events, that moment is rarely hit, so this record fails one of the node's next calls, whenever it happens.
+ *
+ * @param call the number of the failing request or answer, where 1 is the next
  */
-public final class ServiceFault {
-    private static final Move MOVE = new Move("service", 0.01, 1) {
+public record ServiceFault(String node, int call) implements NodeAction {
+
+    /** The highest number of a call that a search fails. */
+    private static final int MAX_CALL = 8;
+
+    private static final Move NOW = new Move("service", 0.01, 1) {
         @Override
         public int count(World world) {
             return world.ready().isEmpty() ? 0 : calls(world).size();
@@ -23,9 +37,27 @@ public final class ServiceFault {
             return ThrowFault.attempt(calls(world).get(i));
         }
     };
-    public static final FaultKind KIND = new FaultKind("service", List.of(), List.of(MOVE)).harsh();
 
-    private ServiceFault() {}
+    private static final Move LATER = new Move.WhileBusy("fail-call", 0.005, 0.5) {
+        @Override
+        public boolean needsSimulatedTime() {
+            return true;
+        }
+
+        @Override
+        public int count(World world) {
+            return world.upCount();
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            Node node = world.nodeThatIs(true, i);
+            return node.failingCall() > 0 ? null : new ServiceFault(node.name(), rng.nextBetween(1, MAX_CALL));
+        }
+    };
+
+    public static final FaultKind KIND = new FaultKind(
+            "service", List.of(new Verb("fail-call n1 #2", ServiceFault::read)), List.of(NOW, LATER)).harsh();
 
     /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
     private static List<Pending> calls(World world) {
@@ -33,5 +65,34 @@ public final class ServiceFault {
                 .filter(ready -> ready instanceof Task task && task.isServiceExchange())
                 .filter(world.model()::allows)
                 .toList();
+    }
+
+    private static Event read(Form form, String rest) {
+        if (!rest.matches("\\S+ #[1-9][0-9]{0,8}")) {
+            throw form.mismatch();
+        }
+        String[] parts = rest.split(" #");
+        return new ServiceFault(form.name(parts[0]), Integer.parseInt(parts[1]));
+    }
+
+    @Override
+    public String line() {
+        return "fail-call " + node + " #" + call;
+    }
+
+    @Override
+    public String words(UnaryOperator<String> shown) {
+        return "of the next requests and answers between " + node + " and a database or service, number " + call
+                + " is lost";
+    }
+
+    @Override
+    public boolean possible(Node own) {
+        return own.up();
+    }
+
+    @Override
+    public void applyTo(World world, Node own) {
+        own.failingCall(call);
     }
 }

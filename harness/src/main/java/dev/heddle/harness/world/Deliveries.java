@@ -84,6 +84,9 @@ final class Deliveries {
                 failures.delivers(message);
             }
         }
+        if (pending instanceof Task task && task.isServiceExchange() && task.owner().node().failsCall()) {
+            failures.inject();
+        }
         context.begin(pending.receiver(), pending);
         try {
             if (turn == null) {

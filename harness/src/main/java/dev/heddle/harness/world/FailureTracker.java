@@ -17,6 +17,7 @@ final class FailureTracker {
     private Deadlock deadlock;
     private boolean injecting;
     private boolean faultFree;
+    private long lastFaultNanos;
 
     FailureTracker(NodeSet nodes) {
         this.nodes = nodes;
@@ -30,6 +31,7 @@ final class FailureTracker {
         uncontrolled = null;
         faultFree = true;
         injecting = false;
+        lastFaultNanos = 0;
     }
 
     void nextStep(Action action) {
@@ -38,6 +40,9 @@ final class FailureTracker {
         deadlock = null;
         lost = List.of();
         faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
+        if (action instanceof At.Intervention timed && !action.toEvent().faultFree()) {
+            lastFaultNanos = World.EPOCH_NANOS + timed.nanos();
+        }
     }
 
     /** Records a fault in a handler, or the loss of a command to a node that is down. */
@@ -48,6 +53,11 @@ final class FailureTracker {
     /** Returns true if nothing was lost and no action was a fault. */
     boolean faultFree() {
         return faultFree;
+    }
+
+    /** Returns the time of the last fault in simulated time, or the end of the last pause; 0 if there was none. */
+    long lastFaultNanos() {
+        return nodes.all().stream().mapToLong(node -> node.pausedUntilNanos).reduce(lastFaultNanos, Math::max);
     }
 
     /** Returns the first uncaught exception of this step, or null. */

@@ -52,6 +52,14 @@ public abstract non-sealed class Message extends Pending {
         return false;
     }
 
+    /** Returns true if the message is sent again until it arrives, as by TCP. A short partition only delays it. */
+    protected boolean isRetransmitted() {
+        return false;
+    }
+
+    /** Called after a fault has lost the message. */
+    protected void lost() {}
+
     /** Returns the variants that are possible now; empty if the message cannot be corrupted. */
     public final List<? extends Message> corruptions() {
         return exposed() ? variants() : List.of();

@@ -5,19 +5,29 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The pending messages between endpoints.
  *
  * <p>Within a node, messages between two actors stay in order and are never lost. Between nodes, a {@code fifo} network
  * keeps the order and loses the messages in flight when a connection breaks. A {@code udp} network keeps no order, and
- * messages to a node that is down or over a cut link wait.
+ * messages to a node that is down or over a cut link wait. {@linkplain Message#isRetransmitted Retransmitted} messages
+ * wait at a cut link too, and are lost only if the cut lasts long.
  */
 public final class Network {
     /** The state of a link. A cut link can be healed, a severed link cannot. */
     private enum LinkState { UP, CUT, SEVERED }
 
+    /** The longest cut after which messages that are retransmitted still arrive. */
+    private static final long RETRANSMISSION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final boolean fifo;
+    private final LongSupplier clock;
+    /** The time at which each link was last cut. */
+    private final long[][] cutNanos;
     /** The state of each link, by the indexes of its nodes. */
     private final LinkState[][] links;
     private final List<Channel> channels = new ArrayList<>();
@@ -28,7 +38,9 @@ public final class Network {
     /** The number of messages that can be delivered now, or -1 if it has to be counted again. */
     private int messageCount;
 
-    Network(NetworkKind kind, int nodes) {
+    Network(NetworkKind kind, int nodes, LongSupplier clock) {
+        this.clock = clock;
+        cutNanos = new long[nodes][nodes];
         fifo = kind == NetworkKind.FIFO;
         links = new LinkState[nodes][nodes];
     }
@@ -137,6 +149,7 @@ public final class Network {
         }
         boolean blocked = blocked(channel);
         if (blocked && lostAtOnce(channel, message)) {
+            message.lost();
             return;
         }
         channel.add(message);
@@ -169,7 +182,8 @@ public final class Network {
         if (from != to && !isCut(from, to)) {
             links[from.index()][to.index()] = LinkState.CUT;
             cuts++;
-            breakConnection(from, to);
+            cutNanos[from.index()][to.index()] = clock.getAsLong();
+            lose(from.index(), to.index(), message -> !message.isRetransmitted());
         }
     }
 
@@ -184,30 +198,43 @@ public final class Network {
 
     /** Heals the link from one node to another, unless it is severed. */
     public void heal(Node from, Node to) {
-        if (isHealable(from, to)) {
-            links[from.index()][to.index()] = LinkState.UP;
+        heal(from.index(), to.index());
+    }
+
+    private void heal(int from, int to) {
+        if (links[from][to] == LinkState.CUT) {
+            links[from][to] = LinkState.UP;
             cuts--;
-            refresh();
+            boolean timedOut = clock.getAsLong() - cutNanos[from][to] > RETRANSMISSION_NANOS;
+            lose(from, to, message -> timedOut);
         }
     }
 
     /** Heals every link that is not severed. */
     public void healAll() {
-        for (LinkState[] outgoing : links) {
-            Arrays.setAll(outgoing, to -> outgoing[to] == LinkState.CUT ? LinkState.UP : outgoing[to]);
+        for (int from = 0; from < links.length; from++) {
+            for (int to = 0; to < links.length; to++) {
+                heal(from, to);
+            }
         }
-        cuts = severed;
-        refresh();
     }
 
     /** Loses the messages in flight from one node to another on a {@code fifo} network. */
     public void breakConnection(Node from, Node to) {
-        for (Channel c : channels) {
-            if (fifo && c.crossing() && c.from().node() == from && c.to().node() == to) {
-                c.discard(m -> !m.lossless());
-            }
-        }
+        lose(from.index(), to.index(), message -> true);
+    }
+
+    private void lose(int from, int to, Predicate<Message> selected) {
+        lose(message -> fifo && !message.lossless() && message.channel.crossing() && message.from().node() != null
+                && message.from().node().index() == from && message.to().node().index() == to
+                && selected.test(message));
+    }
+
+    private void lose(Predicate<Message> selected) {
+        List<Message> lost = new ArrayList<>();
+        channels.forEach(channel -> channel.discard(message -> selected.test(message) && lost.add(message)));
         refresh();
+        lost.forEach(Message::lost);
     }
 
     /**
@@ -215,12 +242,7 @@ public final class Network {
      * it. On a {@code udp} network other messages wait for the next incarnation, unless they are lossless.
      */
     void crashed(Node node) {
-        for (Channel c : channels) {
-            if (c.to().node() == node) {
-                c.discard(fifo || !c.crossing() ? m -> true : Message::lossless);
-            }
-        }
-        refresh();
+        lose(message -> message.to().node() == node && (fifo || !message.channel.crossing() || message.lossless()));
     }
 
     /** Brings the set of channels that can deliver up to date after nodes or cuts have changed. */
@@ -256,7 +278,7 @@ public final class Network {
     }
 
     private boolean lostAtOnce(Channel channel, Message message) {
-        return message.lossless() ? !channel.to().node().up() : fifo || cutOff(channel);
+        return message.lossless() || message.isRetransmitted() ? !channel.to().node().up() : fifo || cutOff(channel);
     }
 
     private boolean blocked(Channel c) {

@@ -23,6 +23,7 @@ public final class Node {
     /** The start and the end of the period in which, without a break, some work has waited for a thread. */
     long busySinceNanos;
     long busyUntilNanos;
+    private int failingCall;
     private long skewNanos;
     private long monotonicNanos;
 
@@ -89,6 +90,20 @@ public final class Node {
         handle = adaptersOwn;
     }
 
+    /** Returns the number of the next request to or answer from a service that fails, from 1; 0 if none does. */
+    public int failingCall() {
+        return failingCall;
+    }
+
+    public void failingCall(int number) {
+        failingCall = number;
+    }
+
+    /** Counts a request to or an answer from a service. Returns true if it fails. */
+    boolean failsCall() {
+        return failingCall > 0 && --failingCall == 0;
+    }
+
     /** Returns the offset of the node's clocks from the true time; negative if they are behind. */
     public long skewNanos() {
         return skewNanos;
@@ -121,6 +136,7 @@ public final class Node {
         pausedUntilNanos = 0;
         wasPaused = false;
         slowCallNanos = 0;
+        failingCall = 0;
         busyUntilNanos = 0;
         skewNanos = 0;
         disk.wipe();

@@ -7,7 +7,9 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Latency;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Simulated time: every message and task takes a latency, every timer fires when it is due, and the earliest of them
@@ -77,14 +79,20 @@ public final class SimulatedTime extends TimeModel {
 
     @Override
     void reset(long newSeed) {
-        seed = newSeed;
         Arrays.fill(links, null);
-        slowestMicros = SLOWEST_MICROS.quantile(unit(Mix64.mix(seed)));
+        reseed(newSeed);
         holds = 0;
         lossless = false;
         usesServices = false;
         firstTimer = null;
         known = false;
+    }
+
+    /** Draws all further latencies from another seed. */
+    public void reseed(long newSeed) {
+        seed = newSeed;
+        slowestMicros = SLOWEST_MICROS.quantile(unit(Mix64.mix(seed)));
+        Stream.of(links).filter(Objects::nonNull).forEach(link -> link.seed = Mix64.mix(link.seed, seed));
     }
 
     /** Returns the message, timer or task that happens next, or null if nothing is pending. */
@@ -193,6 +201,7 @@ public final class SimulatedTime extends TimeModel {
         for (Node node : nodes) {
             node.pausedUntilNanos = 0;
             node.slowCallNanos = 0;
+            node.failingCall(0);
         }
         network.dueBy(context.nowNanos() + between.mostMicros() * NANOS_PER_MICRO);
         for (Link link : links) {

@@ -51,7 +51,7 @@ public final class World implements Cluster {
         nodes = new NodeSet(options.nodes());
         failures = new FailureTracker(nodes);
         context = new StepContext(options.timing().simulated());
-        network = new Network(options.network(), nodes.all().size());
+        network = new Network(options.network(), nodes.all().size(), context::nowNanos);
         pendingEvents = new PendingEvents(options, network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
         readiness = new Readiness(context, nodes.all());
@@ -302,6 +302,11 @@ public final class World implements Cluster {
     @Override
     public boolean faultFree() {
         return failures.faultFree();
+    }
+
+    @Override
+    public long lastFaultNanos() {
+        return failures.lastFaultNanos();
     }
 
     @Override

@@ -34,6 +34,7 @@ class EventRelationsTest {
             hold n1/worker for 5ms;;
             crash n1;;
             shutdown n1;;
+            fail-call n1 #2;;
             reserve n3;;
             add n3;; reserve n3
             slow-service n1 6s; slow-service n1 1s, slow-service n1 0.1s;

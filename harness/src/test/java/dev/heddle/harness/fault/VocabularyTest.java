@@ -72,6 +72,7 @@ class VocabularyTest {
             new ScaleOut.Reserve("n3"),
             new ScaleOut.AddNode("n3"),
             new SlowService("n1", 6_000),
+            new ServiceFault("n1", 2),
             new End(),
             new At(0, new End()),
             new At(14_200_000_000L, new Command("c1", "n1", "x y")),

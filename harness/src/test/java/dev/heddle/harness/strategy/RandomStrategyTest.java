@@ -193,7 +193,7 @@ class RandomStrategyTest {
                         "crash", "crash-point", "recover", "cut",
                         "split",
                         "heal", "sever", "reset", "drop", "duplicate", "exception", "storage", "skew", "corrupt",
-                        "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),
+                        "service", "fail-call", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),
                 Strategies.moves());
         assertEquals("random", Strategies.all().get(0).id());
         assertEquals("partition", PartitionFault.KIND.id());
