@@ -9,7 +9,14 @@ import java.util.concurrent.TimeUnit;
 public final class ClockCalls {
     private ClockCalls() {}
 
-    @Intercept.Call("java.lang.System.nanoTime")
+    @Intercept.Call(value = "java.lang.System.nanoTime", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static long polledNanoTime() {
+        poll();
+        return nanoTime();
+    }
+
+    /** The JDK's own readings are no sign of a waiting loop. Some happen only until its caches are filled. */
+    @Intercept.Call(value = "java.lang.System.nanoTime", by = Intercept.Callers.JDK)
     public static long nanoTime() {
         Carrier carrier = Carrier.current();
         if (carrier == null) {
@@ -22,6 +29,7 @@ public final class ClockCalls {
 
     @Intercept.Call("java.lang.System.currentTimeMillis")
     public static long currentTimeMillis() {
+        poll();
         Carrier carrier = Carrier.current();
         return carrier == null ? System.currentTimeMillis() : TimeUnit.NANOSECONDS.toMillis(wallNanos(carrier));
     }
@@ -29,14 +37,19 @@ public final class ClockCalls {
     /** Returns the virtual time. All classes of {@code java.time} read the system clock through this method. */
     @Intercept.Body("java.time.Clock.currentInstant")
     public static Instant currentInstant() {
+        poll();
         return Instant.ofEpochSecond(0, wallNanos(Carrier.current()));
     }
 
     private static long wallNanos(Carrier carrier) {
         carrier.dependsOnProcess();
-        if (carrier.running != null) {
-            carrier.running.spinning.readsClock();
-        }
         return carrier.process().wallNanos();
+    }
+
+    private static void poll() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.spinning.readsClock();
+        }
     }
 }

@@ -1,5 +1,8 @@
 package dev.heddle.jvm;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -9,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class Spinning {
     /** The number of polls after which the thread pauses. */
     private static final int POLLS_PER_PAUSE = 10_000;
+    private static final int VISITS_IN_LOOP = 5;
     /**
      * A reading of the clock counts as this many polls. It counts as more in a loop that has paused several times,
      * because such a loop probably waits for a deadline, and would otherwise need a million rounds for 100 ms.
@@ -33,6 +37,8 @@ final class Spinning {
     private static final long ENDLESS_SECONDS = 60;
 
     private final SimulatedThread thread;
+    /** How often each stack was seen when a pause was due. */
+    private final Map<List<String>, Integer> places = new HashMap<>();
     private int polls;
     private int pauses;
     private long pauseNanos;
@@ -48,6 +54,7 @@ final class Spinning {
     void reset() {
         polls = 0;
         pauses = 0;
+        places.clear();
         pausedNanos = 0;
         suspensions = thread.suspensions;
     }
@@ -68,8 +75,16 @@ final class Spinning {
         polls += count;
         if (polls >= POLLS_PER_PAUSE) {
             polls = 0;
-            pause();
+            if (count == YIELD || isInLoop()) {
+                pause();
+            }
         }
+    }
+
+    /** Tells a loop from long work, such as the start of Spring, whose polls depend on what the JDK has cached. */
+    private boolean isInLoop() {
+        return SimulatedJvm.outside(() -> places.merge(Frames.ofApplication(Thread.currentThread()), 1, Integer::sum))
+                >= VISITS_IN_LOOP;
     }
 
     void readsClock() {
