@@ -1,4 +1,4 @@
-package dev.heddle.akka.timer;
+package dev.heddle.jvm;
 
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Timer;

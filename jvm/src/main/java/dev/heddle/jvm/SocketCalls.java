@@ -1,0 +1,111 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.Node;
+import dev.heddle.jvm.net.SimulatedSockets;
+import dev.heddle.jvm.net.SocketOwner;
+import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.jvm.net.WaitQueue;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketImplFactory;
+import java.net.UnknownHostException;
+import java.nio.channels.spi.SelectorProvider;
+
+/** Leads the JDK's sockets and host names to the {@link TcpNetwork} of the simulation. */
+public final class SocketCalls {
+
+    private static final String LOCALHOST = "localhost";
+    private static final SimulatedSockets SOCKETS = new SimulatedSockets(SocketCalls::caller);
+
+    private SocketCalls() {}
+
+    private static SocketOwner caller() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null || thread.process.node() == null) {
+            throw OutsideCalls.refusal("opened a socket outside of a node", "open it in the code of a node");
+        }
+        return new ProcessHost(thread.process);
+    }
+
+    @Intercept.Body("java.nio.channels.spi.SelectorProvider.provider")
+    public static SelectorProvider selectorProvider() {
+        return SOCKETS;
+    }
+
+    @Intercept.Read({"java.net.Socket.factory", "java.net.ServerSocket.factory"})
+    public static SocketImplFactory socketFactory(SocketImplFactory real) {
+        return Instructions.isSimulated() ? SOCKETS : real;
+    }
+
+    /** Refuses the sockets that are not simulated. They would wait in native code. */
+    @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
+        "sun.nio.ch.UnixDomainSockets.socket", "java.net.InetAddress.isReachable",
+        "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
+    public static void beforeRealSocket() {
+        if (Instructions.isSimulated()) {
+            throw caller().refuse(SocketOwner.OTHER_SOCKET);
+        }
+    }
+
+    @Intercept.Body("java.net.InetAddress.getLocalHost")
+    public static InetAddress localHost() {
+        Carrier.current().dependsOnProcess();
+        SimulatedProcess process = SimulatedProcess.current();
+        return process.hasOwnMachine() && Carrier.current().initializers == 0
+                ? TcpNetwork.addressOf(process.node())
+                : InetAddress.getLoopbackAddress();
+    }
+
+    /** Resolves the names of nodes and services, without asking a name server. */
+    @Intercept.Body("java.net.InetAddress.getAllByName0")
+    public static InetAddress[] addresses(String host) throws UnknownHostException {
+        SimulatedProcess process = SimulatedProcess.current();
+        TcpNetwork network = process.jvm.tcp();
+        InetAddress address =
+                host.equalsIgnoreCase(LOCALHOST) ? InetAddress.getLoopbackAddress() : network.resolve(host);
+        if (address != null) {
+            return new InetAddress[] {address};
+        } else if (process.hasOwnMachine() && ThreadCalls.runsNode()) {
+            process.expectPeer("looked up the host " + host + ", which is no node and no simulated service",
+                    () -> network.resolve(host) != null);
+        }
+        throw new UnknownHostException(host + ": no simulated node or service has this name");
+    }
+
+    @Intercept.Body("java.net.InetAddress.getHostFromNameService")
+    public static String hostName(InetAddress address) {
+        return address.isLoopbackAddress() ? LOCALHOST : address.getHostAddress();
+    }
+
+    private record ProcessHost(SimulatedProcess process) implements SocketOwner {
+
+        @Override
+        public TcpNetwork network() {
+            return process.jvm.tcp();
+        }
+
+        @Override
+        public Node node() {
+            return process.node();
+        }
+
+        @Override
+        public WaitQueue newWaitQueue() {
+            return new WaitingThreads();
+        }
+
+        @Override
+        public void unknown(InetSocketAddress address) {
+            process.expectPeer("connected to " + address.getHostString() + ":" + address.getPort()
+                    + ", where no node and no simulated service listens", () -> network().wasBound(address.getPort()));
+        }
+
+        @Override
+        public Error refuse(String action) {
+            return OutsideCalls.refusal(action + ", which Heddle does not simulate",
+                    "put the connection behind an interface, and give the application an implementation that answers"
+                            + " from memory");
+        }
+    }
+}

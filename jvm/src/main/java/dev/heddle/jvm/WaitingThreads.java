@@ -1,0 +1,42 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.net.WaitQueue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** The simulated threads that wait for a socket or a selector. */
+final class WaitingThreads implements WaitQueue {
+
+    private final List<SimulatedThread> threads = new ArrayList<>();
+
+    @Override
+    public boolean await(BooleanSupplier condition, long nanos) {
+        SimulatedThread thread = SimulatedThread.current();
+        Port port = thread.process.jvm.port;
+        long start = port.nowNanos();
+        while (!condition.getAsBoolean()) {
+            long left = nanos == FOREVER ? FOREVER : nanos - (port.nowNanos() - start);
+            if (left <= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            threads.add(thread);
+            try {
+                thread.await(SimulatedThread.State.PARKED, left);
+            } finally {
+                threads.remove(thread);
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void signal() {
+        for (SimulatedThread thread : threads) {
+            if (thread.state == SimulatedThread.State.PARKED && thread.process.isAlive()) {
+                thread.wake();
+            }
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.world.Endpoint;
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Port;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Supplier;
+
+/**
+ * One end of a TCP connection. Bytes arrive in order, or the connection is reset.
+ *
+ * <p>Between two nodes, each write is a message of the engine. Within a node, bytes arrive at once, as on a loopback
+ * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because clients and services
+ * have their own latencies.
+ */
+public final class Connection {
+
+    /** The number of unread bytes at which a writer has to wait. */
+    private static final int WINDOW_BYTES = 128 * 1024;
+    private static final byte[] NO_DATA = {};
+
+    final InetSocketAddress local;
+    final InetSocketAddress remote;
+    /** The node of the other end, or null if that end is external or does not exist. */
+    final Node peerNode;
+
+    private final Port port;
+    private final Node node;
+    private final Deque<ByteBuffer> received = new ArrayDeque<>();
+    private Connection peer;
+    private Runnable onChange = () -> {};
+    /** The number of bytes that the peer has written and this end has not read. */
+    private int unread;
+    private boolean established;
+    private boolean inputEnded;
+    private boolean outputEnded;
+    private boolean closed;
+    private boolean reset;
+
+    /** The addresses of a connection, as one end sees them. */
+    record Addresses(InetSocketAddress local, InetSocketAddress remote) {}
+
+    /** @param node null for an external end */
+    Connection(Port port, Node node, Node peerNode, Addresses addresses) {
+        this.port = port;
+        this.node = node;
+        this.peerNode = peerNode;
+        local = addresses.local();
+        remote = addresses.remote();
+    }
+
+    /** Sets the code that runs after bytes have arrived or the state has changed. */
+    public void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
+    /** Returns true for the end of a client or of a service outside of the nodes. */
+    private boolean isExternal() {
+        return node == null;
+    }
+
+    Node node() {
+        return node;
+    }
+
+    /** Returns the sender of this end's segments. Each connection has its own, so connections overtake each other. */
+    Endpoint endpoint() {
+        return port.endpoint(node, node.name() + "/tcp-" + local.getPort() + "-" + remote.getPort());
+    }
+
+    /** Asks the other node to accept the connection. The listener is looked up when the request arrives. */
+    void connect(Supplier<Listener> listeners) {
+        send(Segment.Kind.CONNECT, NO_DATA, () -> {
+            Listener listener = listeners.get();
+            peer = new Connection(port, peerNode, node, new Addresses(remote, local));
+            peer.peer = this;
+            if (listener == null) {
+                peer.abort();
+            } else {
+                peer.established = true;
+                peer.send(Segment.Kind.ACCEPT, NO_DATA, () -> change(() -> established = !reset));
+                listener.accepts().accept(peer);
+            }
+        });
+    }
+
+    private void send(Segment.Kind kind, byte[] data, Runnable arrives) {
+        if (isExternal() || peerNode == null || peerNode == node) {
+            arrives.run();
+        } else {
+            port.send(new Segment(this, kind, data, arrives));
+        }
+    }
+
+    private void change(Runnable update) {
+        update.run();
+        onChange.run();
+    }
+
+    /** Returns true once the other end has accepted or refused the connection. */
+    boolean isSettled() {
+        return established || reset || closed;
+    }
+
+    boolean isEstablished() {
+        return established;
+    }
+
+    /** Returns true if {@link #read} would return something other than 0, or throw. */
+    boolean isReadable() {
+        return !received.isEmpty() || inputEnded || reset || closed;
+    }
+
+    /** Returns true if {@link #write} would write something, or throw. */
+    boolean isWritable() {
+        return established && peer.unread < WINDOW_BYTES || reset || closed;
+    }
+
+    /** Returns the number of bytes that can be read now. */
+    int available() {
+        return received.stream().mapToInt(ByteBuffer::remaining).sum();
+    }
+
+    /** Reads the bytes that have arrived, as far as they fit. Returns their number, or -1 after the last byte. */
+    int read(ByteBuffer into) throws SocketException {
+        requireUsable();
+        if (received.isEmpty()) {
+            return inputEnded ? -1 : 0;
+        }
+        int before = into.position();
+        while (into.hasRemaining() && !received.isEmpty()) {
+            ByteBuffer next = received.element();
+            int count = Math.min(into.remaining(), next.remaining());
+            into.put(next.array(), next.position(), count);
+            if (!next.position(next.position() + count).hasRemaining()) {
+                received.remove();
+            }
+        }
+        boolean wasFull = unread >= WINDOW_BYTES;
+        unread -= into.position() - before;
+        if (wasFull && !peer.isExternal()) {
+            peer.onChange.run();
+        }
+        return into.position() - before;
+    }
+
+    /** Removes and returns all bytes that have arrived. */
+    public byte[] takeBytes() {
+        ByteBuffer all = ByteBuffer.allocate(available());
+        received.forEach(all::put);
+        received.clear();
+        unread -= all.capacity();
+        return all.array();
+    }
+
+    /** Returns true if the other end has ended its output in an orderly way. */
+    public boolean hasInputEnded() {
+        return inputEnded && !reset;
+    }
+
+    boolean hasOutputEnded() {
+        return outputEnded;
+    }
+
+    /** Writes as many bytes as the other end has room for, and returns their number. */
+    int write(ByteBuffer from) throws SocketException {
+        requireUsable();
+        if (outputEnded) {
+            throw new SocketException("Broken pipe");
+        }
+        byte[] data = new byte[Math.min(from.remaining(), Math.max(0, WINDOW_BYTES - peer.unread))];
+        from.get(data);
+        writeAll(data);
+        return data.length;
+    }
+
+    /** Writes bytes even if the other end has no room for them. Does nothing if the connection has ended. */
+    public void writeAll(byte[] data) {
+        if (data.length > 0 && established && !reset && !outputEnded) {
+            peer.unread += data.length;
+            send(Segment.Kind.DATA, data, () -> peer.receive(data));
+        }
+    }
+
+    private void receive(byte[] data) {
+        if (closed) {
+            abort();
+        } else {
+            change(() -> received.add(ByteBuffer.wrap(data)));
+        }
+    }
+
+    private void requireUsable() throws SocketException {
+        if (closed || reset) {
+            throw new SocketException(closed ? "Socket closed" : "Connection reset");
+        }
+    }
+
+    /** Lets all further reads report the end of the data. */
+    void endInput() {
+        takeBytes();
+        change(() -> inputEnded = true);
+    }
+
+    /** Tells the other end that no more bytes follow. That end can go on writing. */
+    void endOutput() {
+        if (!outputEnded && !reset) {
+            outputEnded = true;
+            send(Segment.Kind.CLOSE, NO_DATA, () -> peer.change(() -> peer.inputEnded = true));
+        }
+    }
+
+    /** Closes this end. The other end reads the end of the stream, even if its own bytes were not read. */
+    public void close() {
+        if (!closed) {
+            closed = true;
+            if (established) {
+                endOutput();
+            } else {
+                abort();
+            }
+            onChange.run();
+        }
+    }
+
+    /** Resets the connection: reads and writes fail at this end from now on, and soon at the other. */
+    public void abort() {
+        if (!reset) {
+            change(() -> reset = true);
+            if (peerNode != null || peer != null) {
+                send(Segment.Kind.RESET, NO_DATA, this::resetPeer);
+            }
+        }
+    }
+
+    private void resetPeer() {
+        if (peer != null) {
+            peer.change(() -> peer.reset = true);
+        }
+    }
+
+    /** Returns true if neither end will hear from the other again. */
+    boolean isOver() {
+        return reset || closed;
+    }
+}

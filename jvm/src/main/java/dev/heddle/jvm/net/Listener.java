@@ -1,0 +1,18 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.world.Node;
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
+
+/**
+ * A port that accepts connections.
+ *
+ * @param node null for an external service
+ * @param accepts gets the listener's end of each new connection
+ */
+record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts) {
+
+    boolean isWildcard() {
+        return address.getAddress().isAnyLocalAddress();
+    }
+}

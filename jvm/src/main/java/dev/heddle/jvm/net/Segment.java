@@ -1,0 +1,73 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.world.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A part of a TCP connection on its way between two nodes: data, or a signal such as the end of the data. */
+final class Segment extends Message {
+
+    /** The first line of an HTTP request or response. The groups are the parts that traces show. */
+    private static final Pattern HTTP = Pattern.compile("([A-Z]+ \\S+) HTTP/1\\.[01]\r|HTTP/1\\.[01] ([^\r]+)\r");
+    private static final int MAX_LINE_BYTES = 300;
+
+    /** The kinds of segment. */
+    enum Kind { CONNECT, ACCEPT, DATA, CLOSE, RESET }
+
+    private final Kind kind;
+    private final String httpLine;
+    private final Connection sender;
+    private final Runnable arrives;
+
+    /** @param data empty unless the kind is {@link Kind#DATA} */
+    Segment(Connection sender, Kind kind, byte[] data, Runnable arrives) {
+        super(sender.endpoint(), sender.peerNode.endpoint());
+        this.sender = sender;
+        this.kind = kind;
+        this.arrives = arrives;
+        Matcher line = HTTP.matcher(
+                new String(data, 0, Math.min(data.length, MAX_LINE_BYTES), StandardCharsets.ISO_8859_1));
+        httpLine = !line.lookingAt() ? null : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
+    }
+
+    @Override
+    protected void perform() {
+        arrives.run();
+    }
+
+    /** TCP discards duplicates, so the copy has no effect. */
+    @Override
+    protected Message copy() {
+        return new Segment(sender, kind, new byte[0], () -> {});
+    }
+
+    @Override
+    protected boolean lossless() {
+        return kind == Kind.RESET;
+    }
+
+    @Override
+    protected boolean isRetransmitted() {
+        return true;
+    }
+
+    @Override
+    protected void lost() {
+        if (kind != Kind.RESET) {
+            sender.abort();
+        }
+    }
+
+    /** Only requests and responses are shown in explanations. */
+    @Override
+    public boolean isInternal() {
+        return httpLine == null;
+    }
+
+    @Override
+    protected String describe() {
+        return httpLine == null ? kind.name().toLowerCase(Locale.ROOT) : httpLine;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.heddle.jvm.net;
+
+import java.net.ProtocolFamily;
+import java.net.SocketImpl;
+import java.net.SocketImplFactory;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.Pipe;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.spi.AbstractSelector;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.function.Supplier;
+
+/** The source of simulated sockets, channels and selectors. Each belongs to the process that opens it. */
+public final class SimulatedSockets extends SelectorProvider implements SocketImplFactory {
+
+    private final Supplier<SocketOwner> caller;
+
+    /** @param caller returns the process of the calling thread */
+    public SimulatedSockets(Supplier<SocketOwner> caller) {
+        this.caller = caller;
+    }
+
+    @Override
+    public SocketImpl createSocketImpl() {
+        return new SimulatedSocketImpl(new SocketState(caller.get()));
+    }
+
+    @Override
+    public AbstractSelector openSelector() {
+        return new SimulatedSelector(this, caller.get().newWaitQueue());
+    }
+
+    @Override
+    public ServerSocketChannel openServerSocketChannel() {
+        return new SimulatedServerChannel(this, new SocketState(caller.get()));
+    }
+
+    @Override
+    public ServerSocketChannel openServerSocketChannel(ProtocolFamily family) {
+        requireTcp(family);
+        return openServerSocketChannel();
+    }
+
+    @Override
+    public SocketChannel openSocketChannel() {
+        return new SimulatedSocketChannel(this, new SocketState(caller.get()));
+    }
+
+    @Override
+    public SocketChannel openSocketChannel(ProtocolFamily family) {
+        requireTcp(family);
+        return openSocketChannel();
+    }
+
+    private void requireTcp(ProtocolFamily family) {
+        if (family == StandardProtocolFamily.UNIX) {
+            throw caller.get().refuse(SocketOwner.OTHER_SOCKET);
+        }
+    }
+
+    @Override
+    public DatagramChannel openDatagramChannel() {
+        throw caller.get().refuse(SocketOwner.OTHER_SOCKET);
+    }
+
+    @Override
+    public DatagramChannel openDatagramChannel(ProtocolFamily family) {
+        return openDatagramChannel();
+    }
+
+    @Override
+    public Pipe openPipe() {
+        throw caller.get().refuse("opened a pipe");
+    }
+}

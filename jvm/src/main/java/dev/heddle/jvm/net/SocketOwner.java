@@ -1,0 +1,22 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.world.Node;
+import java.net.InetSocketAddress;
+
+/** The process that opens a socket. */
+public interface SocketOwner {
+    /** What a process has done if it needs a kind of socket that is not simulated. */
+    String OTHER_SOCKET = "opened a socket that is asynchronous or not TCP";
+
+    TcpNetwork network();
+
+    Node node();
+
+    WaitQueue newWaitQueue();
+
+    /** Called when the process connects to a port that no node and no service has bound in this execution. */
+    void unknown(InetSocketAddress address);
+
+    /** Reports an action that is not simulated, such as "opened a pipe", and returns the error to throw. */
+    Error refuse(String action);
+}

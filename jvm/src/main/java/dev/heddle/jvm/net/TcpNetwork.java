@@ -1,0 +1,199 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Port;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The hosts, ports and connections of one execution.
+ *
+ * <p>Each node is a host with the node's name and an address like {@code 10.0.0.1}. Applications are often configured
+ * to run all their nodes on one machine, so a loopback address also reaches the other nodes, if the calling node does
+ * not listen on the port itself.
+ */
+public final class TcpNetwork {
+
+    private static final int FIRST_FREE_PORT = 49_152;
+    private static final int FREE_PORTS = 16_000;
+    /** The second byte of the addresses of nodes, and of external services. */
+    private static final int NODES = 0;
+    private static final int SERVICES = 1;
+
+    private final Port port;
+    private final List<Node> nodes;
+    private final Map<String, InetAddress> names = new HashMap<>();
+    private final List<Listener> listeners = new ArrayList<>();
+    /** The ports that have been bound in this execution, even if they are free again. */
+    private final Set<Integer> usedPorts = new HashSet<>();
+    private final List<Connection> connections = new ArrayList<>();
+    private int freePorts;
+
+    public TcpNetwork(Port port, List<Node> nodes) {
+        this.port = port;
+        this.nodes = nodes;
+    }
+
+    /** Forgets the last execution. */
+    public void reset() {
+        names.clear();
+        listeners.clear();
+        usedPorts.clear();
+        connections.clear();
+        freePorts = 0;
+    }
+
+    /** Frees the ports of a node that has crashed, and resets its connections. */
+    public void crashed(Node node) {
+        listeners.removeIf(listener -> listener.node() == node);
+        List.copyOf(connections).stream().filter(open -> open.node() == node && !open.isOver())
+                .forEach(Connection::abort);
+    }
+
+    // ---- names ----
+
+    /** Returns the address of a node. */
+    public static InetAddress addressOf(Node node) {
+        return address(node.name(), NODES, node.index() + 1);
+    }
+
+    private static InetAddress address(String name, int network, int number) {
+        try {
+            return InetAddress.getByAddress(name, new byte[] {10, (byte) network, (byte) (number >> 8), (byte) number});
+        } catch (UnknownHostException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Gives a node another host name, unless the name is taken. */
+    public void name(Node node, String host) {
+        names.putIfAbsent(host, address(host, NODES, node.index() + 1));
+    }
+
+    /** Returns the address of a host name, or null if no node and no service has that name. */
+    public InetAddress resolve(String host) {
+        return nodes.stream().filter(node -> node.name().equals(host)).findFirst().map(TcpNetwork::addressOf)
+                .orElse(names.get(host));
+    }
+
+    // ---- listening ----
+
+    /** Returns a port that nobody has asked for. */
+    public int freePort() {
+        return FIRST_FREE_PORT + freePorts++ % FREE_PORTS;
+    }
+
+    /** Returns the address that a socket gets if it is bound to {@code wanted}, which may be null or have no port. */
+    InetSocketAddress bind(Node node, SocketAddress wanted) throws SocketException {
+        InetSocketAddress given = wanted == null ? new InetSocketAddress(0) : (InetSocketAddress) wanted;
+        if (given.isUnresolved()) {
+            throw new SocketException("Unresolved address");
+        }
+        InetSocketAddress address =
+                given.getPort() == 0 ? new InetSocketAddress(given.getAddress(), freePort()) : given;
+        if (on(address.getPort()).anyMatch(other -> other.node() == node && (other.isWildcard()
+                || address.getAddress().isAnyLocalAddress() || other.address().equals(address)))) {
+            throw new BindException("Address already in use");
+        }
+        usedPorts.add(address.getPort());
+        return address;
+    }
+
+    void add(Listener listener) {
+        listeners.add(listener);
+    }
+
+    void remove(Listener listener) {
+        listeners.removeIf(other -> other == listener);
+    }
+
+    /**
+     * Lets an external service accept connections.
+     *
+     * @param host a name, or an address in numbers
+     * @param accepts gets the service's end of each new connection; null if the service refuses all
+     */
+    public void listen(String host, int portNumber, Consumer<Connection> accepts) {
+        InetAddress address = host.matches("localhost|[0-9.]+")
+                ? new InetSocketAddress(host, portNumber).getAddress()
+                : names.computeIfAbsent(host, name -> address(name, SERVICES, names.size() + 1));
+        usedPorts.add(portNumber);
+        if (accepts != null) {
+            listeners.add(new Listener(null, new InetSocketAddress(address, portNumber), accepts));
+        }
+    }
+
+    /** Returns true if a node or a service has bound a port in this execution. */
+    public boolean wasBound(int portNumber) {
+        return usedPorts.contains(portNumber);
+    }
+
+    /** Returns the ports on which a node listens, in ascending order. */
+    public List<Integer> portsOf(Node node) {
+        return listeners.stream().filter(listener -> listener.node() == node)
+                .map(listener -> listener.address().getPort()).distinct().sorted().toList();
+    }
+
+    private Stream<Listener> on(int portNumber) {
+        return listeners.stream().filter(listener -> listener.address().getPort() == portNumber);
+    }
+
+    // ---- connecting ----
+
+    /**
+     * Begins to connect a node to an address. The connection is reset if nobody listens there.
+     *
+     * @param bound the address to which the socket is bound, or null
+     */
+    Connection connect(Node from, InetSocketAddress bound, InetSocketAddress to) {
+        boolean loopback = to.getAddress().isLoopbackAddress() || to.getAddress().isAnyLocalAddress();
+        Listener known = on(to.getPort())
+                .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard())
+                .min(Comparator.comparing(listener -> listener.node() != from)).orElse(null);
+        Node node = nodes.stream().filter(one -> addressOf(one).equals(to.getAddress())).findFirst()
+                .orElse(known == null ? null : known.node());
+        InetSocketAddress local = new InetSocketAddress(loopback ? InetAddress.getLoopbackAddress() : addressOf(from),
+                bound == null ? freePort() : bound.getPort());
+        return open(new Connection(port, from, node, new Connection.Addresses(local, to)),
+                () -> node == null ? known : listenerOf(node, to));
+    }
+
+    /** Connects a client outside of the nodes to a port of a node, and returns the client's end. */
+    public Connection connectClient(Node node, int portNumber) {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        InetSocketAddress to = new InetSocketAddress(loopback, portNumber);
+        return open(new Connection(port, null, node,
+                new Connection.Addresses(new InetSocketAddress(loopback, freePort()), to)), () -> listenerOf(node, to));
+    }
+
+    private Listener listenerOf(Node node, InetSocketAddress address) {
+        return on(address.getPort()).filter(listener -> listener.node() == node)
+                .min(Comparator.comparing(listener -> !listener.address().equals(address))).orElse(null);
+    }
+
+    private Connection open(Connection connection, Supplier<Listener> listener) {
+        track(connection);
+        connection.connect(listener);
+        return connection;
+    }
+
+    /** Records an end of a connection, so that a crash of its node resets it. */
+    void track(Connection connection) {
+        connections.removeIf(Connection::isOver);
+        connections.add(connection);
+    }
+}
