@@ -18,9 +18,9 @@ import net.bytebuddy.agent.Installer;
 public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
-            ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class, LoadingCalls.class,
-            OutsideCalls.class, PoolCalls.class, RandomCalls.class, SettingCalls.class, StaticCalls.class,
-            ThreadCalls.class, WaitCalls.class));
+            ClockCalls.class, CollectorCalls.class, FileCalls.class, GeneratedClasses.class, IdentityHashes.class,
+            LoadingCalls.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class, SettingCalls.class,
+            SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
 
     private static Instrumentation jvm;
     private static volatile boolean installed;
@@ -106,6 +106,7 @@ public final class Agent {
         LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
+        FileCalls.hasOwnFiles();
         SettingCalls.hasLocale();
         initialize(SimulatedThread.class, SimulatedJvm.class);
     }

@@ -90,7 +90,7 @@ final class ClassStatics {
             boolean first = !firstUseEnded && isFirst(user);
             try {
                 if (!constant && (carrier != null || loaded == null)) {
-                    use(carrier == null ? OUTSIDE : carrier.process().statics, carrier);
+                    use(carrier == null ? OUTSIDE : carrier.jvm.staticsOf(type, carrier.process()), carrier);
                 }
             } finally {
                 if (first) {

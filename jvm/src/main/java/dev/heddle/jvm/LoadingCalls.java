@@ -1,6 +1,12 @@
 package dev.heddle.jvm;
 
 import dev.heddle.jvm.rewriting.Intercept;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.Arrays;
 
 /**
  * The JDK's class loaders. A class is loaded in whichever execution first needs it, so loading must not be part of any
@@ -20,6 +26,9 @@ public final class LoadingCalls {
     @Intercept.Body(value = "java.lang.ClassLoader.loadClass", when = "isJdkLoader")
     public static Class<?> load(ClassLoader loader, String name) throws ClassNotFoundException {
         Carrier carrier = Carrier.current();
+        if (loader instanceof URLClassLoader own && hasWovenCopy(own, name)) {
+            return wovenCopy(own, name);
+        }
         SimulatedJvm jvm = carrier.jvm;
         SimulatedThread running = carrier.running;
         carrier.jvm = null;
@@ -30,5 +39,61 @@ public final class LoadingCalls {
             carrier.jvm = jvm;
             carrier.running = running;
         }
+    }
+
+    /**
+     * Returns true if the class path under test has the very class that a loader of the application would define.
+     * Plugin systems load Akka in this way. A new copy would not be woven, and each process would have to load its own.
+     */
+    public static boolean hasWovenCopy(URLClassLoader loader, String name) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null) {
+            return false;
+        }
+        String resource = name.replace('.', '/') + ".class";
+        URL own = loader.findResource(resource);
+        URL woven = own == null ? null : thread.process.jvm.loader.getResource(resource);
+        boolean same = woven != null && Arrays.equals(read(own), read(woven));
+        if (!same && own != null && name.endsWith(".actor.ActorSystem")) {
+            throw thread.refuse("loaded " + name + " from " + own + ", which is not on the class path under test",
+                    "add that jar to the class path, in place of any other version of it");
+        }
+        return same;
+    }
+
+    private static byte[] read(URL resource) {
+        try (InputStream in = resource.openStream()) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + resource, e);
+        }
+    }
+
+    @Intercept.Body(value = "java.net.URLClassLoader.findClass", when = "hasWovenCopy")
+    public static Class<?> wovenCopy(URLClassLoader loader, String name) throws ClassNotFoundException {
+        return Carrier.current().jvm.loader.loadClass(name);
+    }
+
+    /**
+     * Returns the loader of the class path under test, which is the system class loader of a real deployment. Byte
+     * Buddy gets the real one, in which it looks for its agent.
+     */
+    @Intercept.Call(value = "java.lang.ClassLoader.getSystemClassLoader", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static ClassLoader systemLoader() {
+        Carrier carrier = Carrier.current();
+        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
+        return carrier == null || caller.getName().contains("bytebuddy.")
+                ? ClassLoader.getSystemClassLoader()
+                : carrier.jvm.loader;
+    }
+
+    @Intercept.Call(value = "java.lang.ClassLoader.getSystemResource", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static URL systemResource(String name) {
+        return systemLoader().getResource(name);
+    }
+
+    @Intercept.Call(value = "java.lang.ClassLoader.getSystemResourceAsStream", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static InputStream systemResourceAsStream(String name) {
+        return systemLoader().getResourceAsStream(name);
     }
 }

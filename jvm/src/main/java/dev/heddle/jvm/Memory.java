@@ -36,4 +36,6 @@ interface Memory {
     void park(boolean absolute, long time);
 
     void unpark(Object thread);
+
+    Object allocateInstance(Class<?> type);
 }

@@ -7,12 +7,10 @@ import dev.heddle.jvm.rewriting.Intercept;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.concurrent.locks.LockSupport;
 
 /** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
 public final class OutsideCalls {
-    private static final String LOCALHOST = "localhost";
     private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
 
     private OutsideCalls() {}
@@ -37,20 +35,6 @@ public final class OutsideCalls {
         return HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
     }
 
-    /**
-     * Refuses to open a socket. Selectors and asynchronous channels are refused too, because they would start threads
-     * that wait in native code before any socket is opened.
-     */
-    @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
-        "sun.nio.ch.UnixDomainSockets.socket", "java.net.InetAddress.isReachable",
-        "java.nio.channels.spi.AbstractSelector.<init>", "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
-    public static void beforeSocket() {
-        if (Instructions.isSimulated()) {
-            throw refusal("opened a socket, which Heddle does not simulate",
-                    "put the connection behind an interface, and give the application an implementation that answers"
-                            + " from memory");
-        }
-    }
 
     @Intercept.BeforeBody("sun.nio.fs.AbstractWatchService.<init>")
     public static void beforeWatchService() {
@@ -79,29 +63,15 @@ public final class OutsideCalls {
         };
     }
 
+    /** Nobody types at the terminal of a deployed process, so a {@code main} that waits for a key keeps running. */
     private static void beforeInput() {
-        if (ThreadCalls.runsNode()) {
+        if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasOwnMachine()) {
             throw refusal("read the standard input", "start the application without the code that waits for a key");
         }
-    }
-
-    @Intercept.Body("java.net.InetAddress.getLocalHost")
-    public static InetAddress localHost() {
-        return InetAddress.getLoopbackAddress();
-    }
-
-    /** Resolves only {@code localhost}, without asking a name server. */
-    @Intercept.Body("java.net.InetAddress.getAllByName0")
-    public static InetAddress[] addresses(String host) throws UnknownHostException {
-        if (!host.equalsIgnoreCase(LOCALHOST)) {
-            throw new UnknownHostException(host + ": there is no name server in a simulation");
+        while (ThreadCalls.runsNode()) {
+            LockSupport.park();
+            Thread.interrupted();
         }
-        return new InetAddress[] {localHost()};
-    }
-
-    @Intercept.Body("java.net.InetAddress.getHostFromNameService")
-    public static String hostName(InetAddress address) {
-        return address.isLoopbackAddress() ? LOCALHOST : address.getHostAddress();
     }
 
     /**
@@ -115,9 +85,12 @@ public final class OutsideCalls {
         }
     }
 
+    /** Refuses native code. Netty is told that its native code is missing, so that it uses the JDK's sockets. */
     @Intercept.BeforeBody({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
     public static void beforeNativeCode(Runtime runtime, Class<?> caller) {
-        if (ThreadCalls.runsNode() && !caller.getModule().isNamed()) {
+        if (Instructions.isSimulated() && caller.getName().contains(".netty")) {
+            throw new UnsatisfiedLinkError("a simulation loads no native code");
+        } else if (ThreadCalls.runsNode() && !caller.getModule().isNamed()) {
             throw refusal("loaded native code, whose threads and clocks cannot be controlled",
                     "configure the library to use its implementation in Java, or put it behind an interface");
         }

@@ -2,11 +2,14 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.PrintedText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
+import dev.heddle.jvm.net.TcpNetwork;
+import java.sql.Driver;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,8 +34,12 @@ public final class SimulatedJvm {
     SimulatedProcess observed;
     /** The number of threads that are preempted now. */
     int preempted;
+    /** The prefix of the names of the classes whose static fields all processes share, or null. */
+    private String sharedClasses;
+
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess background;
+    private final TcpNetwork tcp;
     private final Deque<Runnable> backlog = new ArrayDeque<>();
 
     /**
@@ -46,6 +53,7 @@ public final class SimulatedJvm {
         this.world = world;
         this.loader = loader;
         port = world.port();
+        tcp = new TcpNetwork(port, world.nodes());
         accesses = new SharedAccesses(world.preemptions());
         background = new SimulatedProcess(this, null, statics);
         observed = background;
@@ -79,8 +87,34 @@ public final class SimulatedJvm {
         });
     }
 
+    /** Returns an object of a class without running a constructor. */
+    public static Object allocate(Class<?> type) {
+        return Memory.UNSAFE.allocateInstance(type);
+    }
+
     public Port port() {
         return port;
+    }
+
+    public TcpNetwork tcp() {
+        return tcp;
+    }
+
+    /**
+     * Lets all processes share the static fields of a library, such as an embedded database. The fields survive
+     * crashes, and are new in each execution. A JDBC driver is left out, because it registers with each process.
+     *
+     * @param prefix the beginning of the names of the library's classes
+     */
+    public void shareStatics(String prefix) {
+        sharedClasses = prefix;
+    }
+
+    /** Returns the static state that holds the fields of a class for a process. */
+    StaticState staticsOf(Class<?> type, SimulatedProcess process) {
+        boolean shared = sharedClasses != null && type.getName().startsWith(sharedClasses)
+                && !Driver.class.isAssignableFrom(type);
+        return (shared ? background : process).statics;
     }
 
     /** Starts a process for the current incarnation of a node. */
@@ -101,6 +135,13 @@ public final class SimulatedJvm {
     /** Runs work in the {@link #background} process before the current step ends. */
     public void defer(Runnable work) {
         backlog.add(work);
+    }
+
+    /** Ends the run with an error in the scenario, when the running code waits or returns. */
+    public void fail(HookError error) {
+        defer(() -> {
+            throw error;
+        });
     }
 
     /** Runs one piece of deferred work. Returns false if there is none. */
@@ -204,6 +245,7 @@ public final class SimulatedJvm {
      */
     public void reset(StaticState statics) {
         backlog.clear();
+        tcp.reset();
         // An execution that lists all its deviations can be repeated without knowing the executions before it.
         accesses.reset(world.deviations().areEnabled());
         background.statics = statics;

@@ -4,24 +4,43 @@ import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.UncontrolledBehavior;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
 public final class SimulatedProcess {
+
+    /** The virtual time in which another node has to appear; see {@link #expectPeer}. */
+    private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     /** The threads that the application has started. */
     final List<SimulatedThread> started = new ArrayList<>();
+    /** The channels through which the process has locked files. */
+    final List<Closeable> lockedFiles = new ArrayList<>();
     StaticState statics;
+    /** Null unless the process {@linkplain #runsOnOwnMachine has its own machine}. */
+    NodeFiles files;
+    /** The environment variables, or null if they are those of Heddle's own process. */
+    Map<String, String> environment;
     Thread.UncaughtExceptionHandler defaultHandler;
     ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
     Consumer<Throwable> onCatch;
+    private final Set<String> expected = new HashSet<>();
     private final Node node;
     private final int incarnation;
     private final Workers workers = new Workers(this, "main");
@@ -63,6 +82,12 @@ public final class SimulatedProcess {
         return !ended && (node == null || node.up() && node.incarnation() == incarnation);
     }
 
+    /** Returns true if a thread that the application has started still runs, and keeps a JVM from ending. */
+    public boolean hasThreads() {
+        return started.stream()
+                .anyMatch(thread -> thread.state != SimulatedThread.State.ENDED && !thread.carrier.thread.isDaemon());
+    }
+
     /** Returns the adapter's object for this process, or null. */
     public Object attachment() {
         return attachment;
@@ -70,6 +95,47 @@ public final class SimulatedProcess {
 
     public void attach(Object value) {
         attachment = value;
+    }
+
+    /**
+     * Gives the process its own files, host name and environment.
+     *
+     * @param variables the environment variables that are added to those of Heddle's own process
+     */
+    public void runsOnOwnMachine(NodeFiles own, Map<String, String> variables) {
+        files = own;
+        Map<String, String> all = new TreeMap<>(SimulatedJvm.<Map<String, String>>outside(System::getenv));
+        all.put("HOSTNAME", node.name());
+        all.putAll(variables);
+        environment = Collections.unmodifiableMap(all);
+    }
+
+    boolean hasOwnMachine() {
+        return files != null;
+    }
+
+    /**
+     * Called when the running code has tried to reach a peer that the simulation does not have, such as a real
+     * database. A node that is still starting may turn out to be that peer, so a process on its own machine is refused
+     * only after some time, and only if no fault has happened.
+     *
+     * @param action the attempt, such as "connected to db:5432"
+     * @param appeared returns true if the peer exists by now
+     */
+    public void expectPeer(String action, BooleanSupplier appeared) {
+        String remedy = "add the peer to the scenario, as a process or a service; see docs/applications.md";
+        if (!hasOwnMachine()) {
+            throw OutsideCalls.refusal(action, "put the connection behind an interface, and give the application an"
+                    + " implementation that answers from memory");
+        } else if (expected.add(action)) {
+            String line = node.name() + " " + action + Frames.caller();
+            UncontrolledBehavior behavior = new UncontrolledBehavior(line, remedy, new IllegalStateException(line));
+            jvm.port.arm(new EnvironmentTimer(node, "peer-check", jvm.port.nowNanos() + PEER_NANOS, () -> {
+                if (jvm.port.faultFree() && !appeared.getAsBoolean()) {
+                    jvm.port.uncontrolled(behavior);
+                }
+            }));
+        }
     }
 
     /**
@@ -163,5 +229,13 @@ public final class SimulatedProcess {
             thread.forget();
         }
         started.clear();
+        for (Closeable file : lockedFiles) {
+            try {
+                file.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot release the lock on a file of " + node, e);
+            }
+        }
+        lockedFiles.clear();
     }
 }

@@ -58,6 +58,20 @@ public final class StaticCalls {
         return System.getProperties();
     }
 
+    public static boolean hasEnvironment() {
+        return state() != null && Carrier.current().initializers == 0 && SimulatedProcess.current().environment != null;
+    }
+
+    @Intercept.Body(value = "java.lang.System.getenv", when = "hasEnvironment")
+    public static Object environment(String name) {
+        return SimulatedProcess.current().environment.get(name);
+    }
+
+    @Intercept.Body(value = "java.lang.System.getenv", when = "hasEnvironment")
+    public static Object environment() {
+        return SimulatedProcess.current().environment;
+    }
+
     @Intercept.Read("java.sql.DriverManager.registeredDrivers")
     public static Object drivers(Object real) {
         StaticState state = state();

@@ -37,9 +37,12 @@ public final class ThreadCalls {
         }
     }
 
-    /** Returns true for a thread of the JDK or of the engine, and for those of an observer's parallel stream. */
+    /**
+     * Returns true for a thread of the JDK or of the engine, and for those of an observer's parallel stream. The thread
+     * of the JDK's HTTP client belongs to its node.
+     */
     private static boolean isService(Thread thread) {
-        return thread.getClass().getName().startsWith("jdk.internal.") || SimulatedThread.current() == null
+        return thread.getClass().getName().matches("jdk\\.internal\\.(?!net\\.).*") || SimulatedThread.current() == null
                 && (thread instanceof ForkJoinWorkerThread || thread.getName().equals(ExecutionThreads.NAME));
     }
 
@@ -116,6 +119,13 @@ public final class ThreadCalls {
     public static boolean isAlive(Thread target) {
         SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
         return thread == null ? target.isAlive() : thread.state != SimulatedThread.State.ENDED;
+    }
+
+    /** A worker stands for the main thread or the thread of a pool, so the threads that it creates are no daemons. */
+    @Intercept.Call("java.lang.Thread.isDaemon")
+    public static boolean isDaemon(Thread target) {
+        SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
+        return target.isDaemon() && (thread == null || thread.isApplicationThread());
     }
 
     public static boolean isKnown(Thread target) {

@@ -11,19 +11,15 @@ import dev.heddle.jvm.testing.Simulation.Program;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.FileSystems;
 import java.util.List;
 import java.util.Scanner;
@@ -33,7 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Code that would reach beyond the simulation is refused, with its place. */
 @ExtendWith(Rewritten.class)
 class RefusalTest {
-    private static final String SOCKET = "opened a socket, which Heddle does not simulate";
+    private static final String SOCKET =
+            "opened a socket that is asynchronous or not TCP, which Heddle does not simulate";
 
     private static void assertRefused(String what, Program program) {
         String story = story(() -> {
@@ -49,28 +46,20 @@ class RefusalTest {
     }
 
     @Test
-    void sockets() {
-        assertRefused(SOCKET, () -> new Socket("localhost", 1).close());
-        assertRefused(SOCKET, () -> new ServerSocket(0).close());
+    void socketsThatAreNotSimulated() {
         assertRefused(SOCKET, () -> new DatagramSocket().close());
         assertRefused(SOCKET, () -> InetAddress.getLoopbackAddress().isReachable(1));
-    }
-
-    @Test
-    void channels() {
-        assertRefused(SOCKET, () -> SocketChannel.open());
         assertRefused(SOCKET, () -> SocketChannel.open(StandardProtocolFamily.UNIX));
-        assertRefused(SOCKET, () -> ServerSocketChannel.open());
         assertRefused(SOCKET, () -> DatagramChannel.open());
         assertRefused(SOCKET, () -> AsynchronousSocketChannel.open());
         assertRefused(SOCKET, () -> AsynchronousServerSocketChannel.open());
-        assertRefused(SOCKET, () -> SelectorProvider.provider().openSelector());
     }
 
     @Test
-    void httpClients() {
-        assertRefused(SOCKET, () -> HttpClient.newHttpClient());
-        assertRefused(SOCKET, () -> URI.create("http://localhost:1/").toURL().openStream());
+    void connectionsToServersOutside() {
+        String what = "connected to localhost, where no node and no simulated service listens";
+        assertRefused(what, () -> new Socket("localhost", 1).close());
+        assertRefused(what, () -> URI.create("http://localhost:1/").toURL().openStream());
     }
 
     @Test
@@ -101,7 +90,7 @@ class RefusalTest {
 
     @Test
     void noNameServerIsAsked() {
-        assertEquals("127.0.0.1\nexample.org: there is no name server in a simulation", story(() -> {
+        assertEquals("127.0.0.1\nexample.org: no simulated node or service has this name", story(() -> {
             note(InetAddress.getByName("localhost").getHostAddress());
             note(assertThrows(UnknownHostException.class, () -> InetAddress.getByName("example.org")).getMessage());
         }));

@@ -17,4 +17,10 @@ public @interface Advises {
 
     /** A class that exists only in the versions that need the advice. By default, any class of the same package. */
     String ifPresent() default "";
+
+    /**
+     * The prefix of the names of some interfaces. If it is set, the advice applies in each class that implements one of
+     * them directly, wherever that class is. {@link #value} and {@link #method} are then empty.
+     */
+    String implementing() default "";
 }

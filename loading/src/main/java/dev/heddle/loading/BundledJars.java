@@ -47,9 +47,23 @@ public final class BundledJars {
         return outer == null ? List.of() : unpack(outer, CacheFolder.ofUser(), folders);
     }
 
+    /**
+     * Returns the jars with Akka or Pekko that are nested in the jars of a class path, as files. An application like
+     * Flink unpacks such a jar itself, for a class loader of its own.
+     */
+    static List<Path> libraryNestedIn(ClassPath classPath) {
+        return classPath.entries().stream().filter(ClassPathEntry.Jar.class::isInstance)
+                .flatMap(outer -> unpack(outer.path(), CacheFolder.ofUser(), List.of("")).stream())
+                .filter(jar -> Library.on(List.of(jar)) != null)
+                .toList();
+    }
+
     /** @param cache the folder to unpack into, or null to use the temporary folder */
-    static synchronized List<Path> unpack(Path outer, Path cache, String... folders) {
-        List<String> prefixes = Stream.of(folders).map(folder -> ROOT + folder + "/").toList();
+    static List<Path> unpack(Path outer, Path cache, String... folders) {
+        return unpack(outer, cache, Stream.of(folders).map(folder -> ROOT + folder + "/").toList());
+    }
+
+    private static synchronized List<Path> unpack(Path outer, Path cache, List<String> prefixes) {
         try (ZipFile zip = new ZipFile(outer.toFile())) {
             List<Path> unpacked = new ArrayList<>();
             for (ZipEntry entry : zip.stream().filter(entry -> entry.getName().endsWith(".jar")).toList()) {

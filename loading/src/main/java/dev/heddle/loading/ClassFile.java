@@ -1,7 +1,9 @@
 package dev.heddle.loading;
 
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassReader;
 
@@ -21,6 +23,16 @@ record ClassFile(String superclass, boolean mentionsMarker) {
     static int javaVersion(byte[] bytes) {
         ByteBuffer header = ByteBuffer.wrap(bytes);
         return bytes.length < HEADER || header.getInt() != MAGIC ? 0 : (header.getInt() & 0xFFFF) - 44;
+    }
+
+    /** Returns the direct interfaces of a class, with slashes. Returns none for an interface, or for invalid bytes. */
+    static List<String> interfaces(byte[] bytes) {
+        try {
+            ClassReader reader = new ClassReader(bytes);
+            return Modifier.isInterface(reader.getAccess()) ? List.of() : List.of(reader.getInterfaces());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+            return List.of();
+        }
     }
 
     /**

@@ -53,7 +53,8 @@ final class ClassWeaver {
         if (Origin.isHeddle(name)) {
             return bytes;
         }
-        byte[] woven = aspects.joinPoints().occurIn(name.replace('.', '/')) ? weaver().weave(name, bytes) : null;
+        boolean advised = aspects.joinPoints().occurIn(name.replace('.', '/'), bytes);
+        byte[] woven = advised ? weaver().weave(name, bytes) : null;
         try {
             return rewriter.rewrite(woven == null ? bytes : woven);
         } catch (IllegalArgumentException e) {

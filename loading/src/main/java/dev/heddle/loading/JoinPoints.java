@@ -15,6 +15,8 @@ import org.objectweb.asm.tree.MethodNode;
 /** The places in which the aspects apply, as their {@link Advises} annotations list them. */
 final class JoinPoints {
     private final List<JoinPoint> all = new ArrayList<>();
+    /** The values of {@link Advises#implementing}, with slashes. */
+    private final List<String> interfaces = new ArrayList<>();
 
     /**
      * One piece of advice in one class, or in the classes whose names have a common prefix.
@@ -45,6 +47,7 @@ final class JoinPoints {
         AnnotationNode advises = Stream.ofNullable(advice.visibleAnnotations).flatMap(List::stream)
                 .filter(annotation -> annotation.desc.equals(Advises.class.descriptorString())).findFirst()
                 .orElseThrow(() -> new IllegalStateException("some advice of " + aspect.name + " lacks @Advises"));
+        values(advises, "implementing").forEach(prefix -> interfaces.add(prefix.replace('.', '/')));
         List<String> marker = values(advises, "ifPresent");
         for (String name : values(advises, "value")) {
             all.add(new JoinPoint(advice.name, name.replace('.', '/').replace("*", ""), name.endsWith("*"),
@@ -58,9 +61,10 @@ final class JoinPoints {
         return value instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of(value.toString());
     }
 
-    /** Returns true if some advice applies in the class with this name, written with slashes. */
-    boolean occurIn(String name) {
-        return all.stream().anyMatch(point -> point.isIn(name));
+    /** Returns true if some advice applies in the class with this name, written with slashes, and these bytes. */
+    boolean occurIn(String name, byte[] bytes) {
+        return all.stream().anyMatch(point -> point.isIn(name)) || ClassFile.interfaces(bytes).stream()
+                .anyMatch(type -> interfaces.stream().anyMatch(type::startsWith));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.heddle.loading;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,13 @@ enum Library {
         }
         found.get(0).requireSupported(classPath);
         return found.get(0);
+    }
+
+    /** Returns the library in some jars and folders, or null. */
+    static Library on(List<Path> entries) {
+        try (ClassPath opened = ClassPath.open(entries)) {
+            return on(opened);
+        }
     }
 
     private ClassPathEntry entry(ClassPath classPath) {

@@ -177,7 +177,7 @@ final class TargetClassLoader extends ClassLoader {
 
     @Override
     public URL getResource(String name) {
-        URL own = findResource(name);
+        URL own = SimulatedJvm.outside(() -> findResource(name));
         return own != null || Origin.isLibraryResource(name) ? own : getParent().getResource(name);
     }
 
@@ -191,7 +191,7 @@ final class TargetClassLoader extends ClassLoader {
     }
 
     private List<URL> urls(String name) throws IOException {
-        List<URL> urls = new ArrayList<>(classPath.urls(name));
+        List<URL> urls = new ArrayList<>(SimulatedJvm.outside(() -> classPath.urls(name)));
         if (!Origin.isLibraryResource(name)) {
             urls.addAll(Collections.list(getParent().getResources(name)));
         }

@@ -68,7 +68,8 @@ public final class TargetClassPath implements AutoCloseable {
         ClassPath opened = ClassPath.open(classPath);
         try {
             if (Library.on(opened) == null) {
-                opened = opened.followedBy(BundledJars.unpack(BundledJars.AKKA));
+                List<Path> nested = BundledJars.libraryNestedIn(opened);
+                opened = opened.followedBy(nested.isEmpty() ? BundledJars.unpack(BundledJars.AKKA) : nested);
             }
             return new TargetClassPath(opened, parent, cache);
         } catch (RuntimeException | Error e) {
@@ -101,9 +102,7 @@ public final class TargetClassPath implements AutoCloseable {
 
     /** Returns true if Pekko is under test on a class path. */
     public static boolean hasPekko(List<Path> entries) {
-        try (ClassPath opened = ClassPath.open(entries)) {
-            return Library.on(opened) == Library.PEKKO;
-        }
+        return Library.on(entries) == Library.PEKKO;
     }
 
     private static List<Path> jarsIn(Path folder) {

@@ -52,6 +52,15 @@ public final class Intercept {
         String[] value();
     }
 
+    /**
+     * Replaces the receiver and the arguments of a method before its body runs, on every thread. The intercepting
+     * method takes one value and returns its replacement. It is applied to all values of that type.
+     */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Values {
+        String[] value();
+    }
+
     /** Replaces the value that is read from a static field. The method gets the real value, on every thread. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Read {

@@ -16,7 +16,7 @@ import org.objectweb.asm.Type;
 record Interception(
         Kind kind, String owner, String name, Method handler, Method guard, Intercept.Callers callers,
         String required) {
-    enum Kind { CALL, BEFORE_CALL, BODY, BEFORE_BODY, READ }
+    enum Kind { CALL, BEFORE_CALL, BODY, BEFORE_BODY, VALUES, READ }
 
     /**
      * Returns the interceptions that the methods of a class declare.
@@ -36,6 +36,8 @@ record Interception(
                     add(found, Kind.BODY, body.value(), method, guard, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.BeforeBody body) {
                     add(found, Kind.BEFORE_BODY, body.value(), method, null, Intercept.Callers.JDK);
+                } else if (annotation instanceof Intercept.Values values) {
+                    add(found, Kind.VALUES, values.value(), method, null, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Read read) {
                     add(found, Kind.READ, read.value(), method, null, read.by());
                 }

@@ -22,6 +22,7 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
@@ -165,6 +166,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 }
                 replaceReads(method);
                 interceptBody(type, method);
+                replaceValues(type, method);
             }
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -214,6 +216,22 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 method.instructions.insert(code);
                 callSites.recordMatch(one);
                 return;
+            }
+        }
+    }
+
+    private void replaceValues(ClassNode type, MethodNode method) {
+        for (Interception one : handlers.named(method.name)) {
+            if (one.kind() == Interception.Kind.VALUES && one.owner().equals(type.name)) {
+                int local = 0;
+                for (Type value : Code.values(type.name, method.desc, Code.isStatic(method.access))) {
+                    if (value.equals(Type.getReturnType(one.handler()))) {
+                        method.instructions.insert(Code.of(new VarInsnNode(ALOAD, local),
+                                Forwarding.callThroughBridge(one.handler()), new VarInsnNode(ASTORE, local)));
+                        callSites.recordMatch(one);
+                    }
+                    local += value.getSize();
+                }
             }
         }
     }

@@ -1,0 +1,100 @@
+package dev.heddle.jvm;
+
+import dev.heddle.jvm.rewriting.Intercept;
+import java.io.Closeable;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Leads the JDK's operations on files to the {@link NodeFiles} of the calling node. */
+public final class FileCalls {
+
+    private static final String FILE = "java.io.File.";
+    private static final Charset NAMES = Charset.forName(System.getProperty("sun.jnu.encoding"));
+
+    private FileCalls() {}
+
+    /** Returns the files of the node whose code is running, or null if it uses the real ones. */
+    private static NodeFiles files() {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread == null ? null : thread.process.files;
+    }
+
+    public static boolean hasOwnFiles() {
+        return files() != null;
+    }
+
+    @Intercept.Values({"java.io.FileInputStream.open", "java.io.FileOutputStream.open",
+        "java.io.RandomAccessFile.open"})
+    public static String locate(String name) {
+        NodeFiles files = files();
+        if (files == null || name.isEmpty() || name.indexOf(0) >= 0) {
+            return name;
+        }
+        Carrier.current().dependsOnProcess();
+        return SimulatedJvm.outside(() -> {
+            Path own = files.locate(Path.of(name));
+            // If both folders are missing, the error should have the name that the application knows.
+            return Files.exists(own.toAbsolutePath().resolveSibling("."))
+                    || Files.exists(Path.of(name).toAbsolutePath().resolveSibling(".")) ? own.toString() : name;
+        });
+    }
+
+    @Intercept.Values({FILE + "canExecute", FILE + "canRead", FILE + "canWrite", FILE + "createNewFile",
+        FILE + "delete", FILE + "exists", FILE + "getFreeSpace", FILE + "getTotalSpace", FILE + "getUsableSpace",
+        FILE + "isDirectory", FILE + "isFile", FILE + "lastModified", FILE + "length", FILE + "mkdir",
+        FILE + "renameTo", FILE + "setExecutable", FILE + "setLastModified", FILE + "setReadOnly",
+        FILE + "setReadable", FILE + "setWritable"})
+    public static File locate(File file) {
+        return file == null || !hasOwnFiles() ? file : new File(locate(file.getPath()));
+    }
+
+    @Intercept.Values(FILE + "normalizedList")
+    public static File locateFolder(File folder) {
+        if (hasOwnFiles()) {
+            beforeListing(null, folder.toPath());
+        }
+        return locate(folder);
+    }
+
+    /** Intercepts the one place at which {@code java.nio.file} passes a path to Linux or macOS. */
+    @Intercept.Body(value = "sun.nio.fs.UnixPath.getByteArrayForSysCalls?", when = "hasOwnFiles")
+    public static byte[] systemPath(Object path) {
+        return locate(path.toString().isEmpty() ? "." : path.toString()).getBytes(NAMES);
+    }
+
+    @Intercept.BeforeBody("sun.nio.fs.UnixFileSystemProvider.newDirectoryStream?")
+    public static void beforeListing(Object provider, Path folder) {
+        NodeFiles files = files();
+        if (files != null) {
+            SimulatedJvm.outside(() -> {
+                files.beforeListing(folder);
+                return null;
+            });
+        }
+    }
+
+    /** Replaces the original, which passes the name to the operating system directly. */
+    @Intercept.Body(value = FILE + "createTempFile", when = "hasOwnFiles")
+    public static File createTempFile(String prefix, String suffix, File folder) throws IOException {
+        return (folder == null
+                ? Files.createTempFile(prefix, suffix)
+                : Files.createTempFile(folder.toPath(), prefix, suffix)).toFile();
+    }
+
+    /** Ignores the call, because a node's files are deleted after each execution. */
+    @Intercept.Body(value = FILE + "deleteOnExit", when = "hasOwnFiles")
+    public static void deleteOnExit() {
+        // There is nothing to record.
+    }
+
+    /** Records a channel, so that its locks are released when its process ends. */
+    @Intercept.BeforeBody({"sun.nio.ch.FileChannelImpl.lock", "sun.nio.ch.FileChannelImpl.tryLock"})
+    public static void beforeLock(Object channel) {
+        if (hasOwnFiles()) {
+            SimulatedThread.current().process.lockedFiles.add((Closeable) channel);
+        }
+    }
+}
