@@ -2,8 +2,11 @@ package dev.heddle.aspects;
 
 import akka.actor.ActorRef;
 import com.typesafe.config.Config;
+import dev.heddle.akka.persistence.Queries;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.loading.Advises;
+import java.sql.Connection;
+import org.aspectj.lang.reflect.MethodSignature;
 import scala.util.Success;
 
 /**
@@ -30,11 +33,29 @@ public aspect PersistenceCalls {
     }
 
     @Advises(value = "akka.persistence.PersistencePlugin", method = "createPlugin",
-            ifPresent = "akka.persistence.state.DurableStateStoreRegistry")
-    Object around(Object registry) :
-            execution(* akka.persistence.PersistencePlug*.*createPlugin(String, Config)) && this(registry) {
-        Object simulated = DatabaseAdvice.stateStore(registry);
-        return simulated == null ? proceed(registry) : simulated;
+            ifPresent = "akka.persistence.PersistencePlugin")
+    Object around(Object registry, String name, Config config) :
+            execution(* akka.persistence.PersistencePlug*.*createPlugin(String, Config))
+            && this(registry) && args(name, config) {
+        Object simulated = DatabaseAdvice.provider(registry, name, config);
+        return simulated == null ? proceed(registry, name, config) : simulated;
+    }
+
+    /** Applications cast a read journal to the class of their plugin, so the simulated one must have that class. */
+    @Advises(value = {}, method = {}, implementing = "akka.persistence.query.")
+    Object around(Object journal) : execution(public !static * *(..)) && !execution(* Object.*(..)) && this(journal)
+            && within(akka.persistence.query.*dsl.ReadJourna*+) {
+        Queries queries = DatabaseAdvice.queries(journal);
+        return queries == null
+                ? proceed(journal)
+                : queries.answer(((MethodSignature) thisJoinPoint.getSignature()).getMethod(), thisJoinPoint.getArgs());
+    }
+
+    @Advises(value = {"org.h2.Driver", "org.h2.jdbcx.JdbcDataSource"}, method = {})
+    Connection around() : execution(Connection org.h2.Drive*.connect(..))
+            || execution(Connection org.h2.jdbcx.JdbcDataSourc*.getConnection(..)) {
+        Connection real = proceed();
+        return real == null ? null : DatabaseAdvice.connected(real);
     }
 
     @Advises(value = "akka.coordination.lease.scaladsl.LeaseProvider", method = "loadLease")

@@ -1,18 +1,61 @@
 package dev.heddle.akka.persistence;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** The data that nodes have stored in this execution: events, snapshots, states and leases. They survive crashes. */
 public final class Database {
     private final Map<String, Entity> entities = new HashMap<>();
     private final Map<String, Lease> leases = new HashMap<>();
+    /** All events that were ever written, in the order of their offsets. */
+    private final List<StoredEvent> log = new ArrayList<>();
+    private final List<Long> timestampsMicros = new ArrayList<>();
+    private final List<Runnable> readers = new ArrayList<>();
 
     /** Returns the data of a persistence id. */
     Entity entity(String persistenceId) {
         return entities.computeIfAbsent(persistenceId, id -> new Entity());
+    }
+
+    /** Stores an event, and tells the queries that wait for one. */
+    void append(StoredEvent event) {
+        Entity entity = entity(event.key());
+        entity.highestSequenceNr = Math.max(entity.highestSequenceNr, event.envelope().sequenceNr());
+        entity.events.put(event.envelope().sequenceNr(), event);
+        log.add(event);
+        long earliest = timestampsMicros.isEmpty() ? 0 : timestampsMicros.get(timestampsMicros.size() - 1) + 1;
+        timestampsMicros.add(Math.max(earliest, TimeUnit.MILLISECONDS.toMicros(event.millis())));
+        List<Runnable> waiting = List.copyOf(readers);
+        readers.clear();
+        waiting.forEach(Runnable::run);
+    }
+
+    /** Returns the offset of the newest event. Offsets count from 1. */
+    int lastOffset() {
+        return log.size();
+    }
+
+    /** Returns the event with an offset, or null if it was deleted. */
+    StoredEvent eventAt(int offset) {
+        StoredEvent event = log.get(offset - 1);
+        return entity(event.key()).events.get(event.envelope().sequenceNr()) == event ? event : null;
+    }
+
+    /** Returns the time at which the event with an offset was stored. Each event has a later time than the last. */
+    Instant timestampAt(int offset) {
+        return Instant.EPOCH.plus(timestampsMicros.get(offset - 1), ChronoUnit.MICROS);
+    }
+
+    /** Runs code once, after the next event is stored. */
+    public void onNextEvent(Runnable reader) {
+        readers.add(reader);
     }
 
     /** Acquires a lease. Returns false if another owner holds it. */
@@ -46,6 +89,9 @@ public final class Database {
     public void clear() {
         entities.clear();
         leases.clear();
+        log.clear();
+        timestampsMicros.clear();
+        readers.clear();
     }
 
     /**

@@ -1,6 +1,9 @@
 package dev.heddle.akka.persistence;
 
 import com.typesafe.config.Config;
+import dev.heddle.jvm.SimulatedThread;
+import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The connection of the simulated plugins to the engine. */
@@ -32,9 +35,21 @@ public interface DatabaseAccess {
     /** Completes the writes that the running actor sent before it restarted. */
     void completeWrites();
 
+    /** Runs code as the running actor, at the first multiple of an interval after the next event is stored. */
+    void afterNextEvent(Duration interval, Runnable poll);
+
+    /** Returns the simulated journals behind the read journals that the application has got. */
+    Map<Object, Queries> readJournals();
+
     /** Returns the key of an actor's data. File-based plugins store data per node; other plugins share it. */
     default String key(Config plugin, String persistenceId) {
         boolean files = plugin.getString("class").matches(".*\\.(LeveldbJournal|LocalSnapshotStore)");
         return files ? node() + " " + persistenceId : persistenceId;
+    }
+
+    /** Reports a request that the simulated database does not know, and returns the error that ends the caller. */
+    static Error unknown(String plugin, String request) {
+        return SimulatedThread.current().refuse("sent the simulated " + plugin + " a request that it does not know: "
+                + request, "use only the standard requests of Akka Persistence and its queries");
     }
 }

@@ -6,6 +6,7 @@ import akka.coordination.lease.LeaseSettings;
 import akka.persistence.Persistence;
 import akka.persistence.state.DurableStateStoreRegistry;
 import com.typesafe.config.Config;
+import dev.heddle.akka.internal.Internals;
 
 /** Creates the simulated plugins, whatever database the application's configuration names. */
 public final class Plugins {
@@ -24,9 +25,16 @@ public final class Plugins {
                 : new SimulatedSnapshots(database, system, name, config);
     }
 
-    /** Returns a store for durable states, or null if the plugin has another purpose. */
-    public static Object createStateStore(DatabaseAccess database, Object registry, ExtendedActorSystem system) {
-        return registry instanceof DurableStateStoreRegistry ? new SimulatedStates(database, system) : null;
+    /**
+     * Returns the provider of a read journal, or of a store for durable states.
+     *
+     * @param registry the extension that asks for the provider
+     */
+    public static Object createProvider(DatabaseAccess database, Object registry, String name, Config overrides) {
+        ExtendedActorSystem system = Internals.read(registry, ExtendedActorSystem.class);
+        return registry instanceof DurableStateStoreRegistry
+                ? new SimulatedStates(database, system)
+                : ReadJournals.provider(database, system, overrides.withFallback(system.settings().config()), name);
     }
 
     /** Returns a lease with these {@link LeaseSettings}. */

@@ -16,7 +16,6 @@ import akka.persistence.JournalProtocol.WriteMessageRejected;
 import akka.persistence.JournalProtocol.WriteMessageSuccess;
 import akka.persistence.JournalProtocol.WriteMessages;
 import akka.persistence.JournalProtocol.WriteMessagesFailed;
-import akka.persistence.JournalProtocol.WriteMessagesSuccessful$;
 import akka.persistence.Persistence;
 import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
@@ -25,13 +24,18 @@ import akka.persistence.journal.EventAdapters;
 import akka.persistence.journal.Tagged;
 import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
+import dev.heddle.akka.internal.Internals;
 import dev.heddle.akka.persistence.Database.Entity;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.jvm.ClockCalls;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+
+import akka.persistence.JournalProtocol.WriteMessagesSuccessful$;
 
 /**
  * A journal that keeps events in the simulated database. It implements Akka's journal protocol.
@@ -59,7 +63,7 @@ final class SimulatedJournal extends AddressRef {
     @Override
     public void $bang(Object message, ActorRef sender) {
         if (message instanceof WriteMessages batch) {
-            List<PersistentEnvelope> writes = list(batch.messages());
+            List<PersistentEnvelope> writes = Internals.list(batch.messages());
             Runnable arrives = () -> write(batch, writes);
             Consumer<Throwable> fails = cause -> fail(batch, writes, cause);
             if (writes.stream().anyMatch(AtomicWrite.class::isInstance)) {
@@ -75,6 +79,8 @@ final class SimulatedJournal extends AddressRef {
                 entity(request.persistenceId()).events.headMap(last, true).clear();
                 request.persistentActor().tell(new DeleteMessagesSuccess(last), this);
             }, cause -> request.persistentActor().tell(new DeleteMessagesFailure(cause, last), this));
+        } else {
+            throw DatabaseAccess.unknown("journal", message.getClass().getName());
         }
     }
 
@@ -136,13 +142,7 @@ final class SimulatedJournal extends AddressRef {
     /** Stores the events of an atomic write: all, or none if one cannot be serialized. Returns the cause, or null. */
     private Exception save(List<PersistentRepr> events) {
         try {
-            List<StoredEvent> stored = events.stream().map(this::store).toList();
-            for (StoredEvent event : stored) {
-                Entity entity = entity(event.envelope().persistenceId());
-                long number = event.envelope().sequenceNr();
-                entity.highestSequenceNr = Math.max(entity.highestSequenceNr, number);
-                entity.events.put(number, event);
-            }
+            events.stream().map(this::store).toList().forEach(database.database()::append);
             return null;
         } catch (Exception e) {
             return e;
@@ -156,8 +156,10 @@ final class SimulatedJournal extends AddressRef {
         Object payload = adapted instanceof Tagged tagged ? tagged.payload() : adapted;
         PersistentRepr envelope = event.withPayload(null).withManifest(manifest.isEmpty() ? event.manifest() : manifest)
                 .update(event.sequenceNr(), event.persistenceId(), false, ActorRef.noSender(), event.writerUuid());
-        return new StoredEvent(envelope,
-                keepsReferences ? StoredObject.reference(payload) : StoredObject.serialized(system, payload));
+        return new StoredEvent(database.key(config, event.persistenceId()), envelope,
+                keepsReferences ? StoredObject.reference(payload) : StoredObject.serialized(system, payload),
+                adapted instanceof Tagged tagged ? Set.copyOf(Internals.list(tagged.tags())) : Set.of(),
+                ClockCalls.currentTimeMillis());
     }
 
     private void replay(ReplayMessages request) {
@@ -168,19 +170,13 @@ final class SimulatedJournal extends AddressRef {
             entity.events.tailMap(request.fromSequenceNr(), true).values().stream()
                     .takeWhile(event -> event.envelope().sequenceNr() <= request.toSequenceNr())
                     .limit(request.max())
-                    .flatMap(event -> read(event).stream())
+                    .flatMap(event -> event.read(system, adapters()).stream())
                     .forEach(event -> actor.tell(new ReplayedMessage(event), ActorRef.noSender()));
             actor.tell(new RecoverySuccess(entity.highestSequenceNr), this);
         } catch (Exception e) {
             // Serializers also throw checked exceptions, which Scala does not declare.
             actor.tell(new ReplayMessagesFailure(e), this);
         }
-    }
-
-    private List<PersistentRepr> read(StoredEvent event) {
-        Object payload = event.payload().read(system);
-        return list(adapters().get(payload.getClass()).fromJournal(payload, event.envelope().manifest()).events())
-                .stream().map(adapted -> event.envelope().withPayload(adapted)).toList();
     }
 
     private EventAdapters adapters() {
@@ -192,15 +188,6 @@ final class SimulatedJournal extends AddressRef {
     }
 
     private static List<PersistentRepr> events(PersistentEnvelope write) {
-        return write instanceof AtomicWrite atomic ? list(atomic.payload()) : List.of();
-    }
-
-    /** Returns a Scala sequence of any version as a list. */
-    private static <T> List<T> list(scala.collection.Iterable<T> sequence) {
-        List<T> result = new ArrayList<>();
-        for (scala.collection.Iterator<T> all = sequence.iterator(); all.hasNext();) {
-            result.add(all.next());
-        }
-        return result;
+        return write instanceof AtomicWrite atomic ? Internals.list(atomic.payload()) : List.of();
     }
 }

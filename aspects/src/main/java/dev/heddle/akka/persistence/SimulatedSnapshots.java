@@ -54,11 +54,12 @@ final class SimulatedSnapshots extends AddressRef {
             sender.tell(load(request), this);
         } else if (message instanceof SaveSnapshot request) {
             SnapshotMetadata given = request.metadata();
+            // Unlike the constructor, copy keeps the metadata of a replica, which older versions do not have.
             SnapshotMetadata metadata =
-                    new SnapshotMetadata(given.persistenceId(), given.sequenceNr(), ClockCalls.currentTimeMillis());
+                    given.copy(given.persistenceId(), given.sequenceNr(), ClockCalls.currentTimeMillis());
             request("save snapshot " + metadata.sequenceNr(), sender, () -> {
-                StoredObject state = StoredObject.serialized(system, request.snapshot());
-                snapshots(metadata.persistenceId()).put(metadata.sequenceNr(), new StoredSnapshot(metadata, state));
+                snapshots(metadata.persistenceId())
+                        .put(metadata.sequenceNr(), StoredSnapshot.of(system, metadata, request.snapshot()));
                 return new SaveSnapshotSuccess(metadata);
             }, cause -> new SaveSnapshotFailure(metadata, cause));
         } else if (message instanceof DeleteSnapshot request) {
@@ -73,6 +74,8 @@ final class SimulatedSnapshots extends AddressRef {
                 snapshots(request.persistenceId()).values().removeIf(old -> criteria.matches(old.metadata()));
                 return new DeleteSnapshotsSuccess(criteria);
             }, cause -> new DeleteSnapshotsFailure(criteria, cause));
+        } else {
+            throw DatabaseAccess.unknown("snapshot store", message.getClass().getName());
         }
     }
 
@@ -82,7 +85,7 @@ final class SimulatedSnapshots extends AddressRef {
             Option<SelectedSnapshot> newest = Option.apply(null);
             for (StoredSnapshot candidate : snapshots(request.persistenceId()).descendingMap().values()) {
                 if (criteria.matches(candidate.metadata())) {
-                    newest = Option.apply(new SelectedSnapshot(candidate.metadata(), candidate.state().read(system)));
+                    newest = Option.apply(candidate.read(system));
                     break;
                 }
             }
