@@ -1,53 +1,43 @@
 package dev.heddle.akka.cluster;
 
-import akka.actor.ActorSystem;
-import akka.actor.Address;
-import akka.actor.CoordinatedShutdown;
-import akka.cluster.Cluster;
-import akka.cluster.ClusterEvent.CurrentClusterState;
-import akka.cluster.Member;
-import akka.cluster.MemberStatus;
 import dev.heddle.akka.internal.Internals;
 import dev.heddle.harness.invariant.NodeView;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import scala.Tuple2;
 import scala.collection.Iterator;
 import scala.collection.Map;
 
-/** A node of a cluster: the members that it knows, and the actors that it runs. */
+/** A process: the members of its cluster that it knows, and the actors that it runs. */
 public final class ClusterView implements NodeView {
     /** The names of singletons and entities in {@link #runs} begin with these words. */
     public static final String SINGLETON = "singleton ";
     public static final String ENTITY = "entity ";
 
-    private final CurrentClusterState state;
+    private final MemberList members;
     private final List<String> runs;
     private final Supplier<List<Object>> actors;
-    private final Function<Address, String> names;
     private final DowningDecision downing;
     private final boolean shuttingDown;
 
     /**
-     * @param names returns the name of the node at an address
-     * @param runs the names of the running singletons and entities
-     * @param downing the last decision of the node's split-brain resolver, or null
-     * @param actors returns the states of all running actors
+     * The actors that a node runs.
+     *
+     * @param unique the names of the singletons and entities
+     * @param states returns the states of all actors
      */
-    public ClusterView(
-            ActorSystem system, Function<Address, String> names, List<String> runs, DowningDecision downing,
-            Supplier<List<Object>> actors) {
-        state = Cluster.get(system).state();
-        this.names = names;
-        this.runs = runs;
+    public record Running(List<String> unique, Supplier<List<Object>> states) {}
+
+    /** @param downing the last decision of the node's split-brain resolver, or null */
+    public ClusterView(MemberList members, Running running, DowningDecision downing, boolean shuttingDown) {
+        this.members = members;
         this.downing = downing;
-        this.actors = actors;
-        shuttingDown = CoordinatedShutdown.get(system).getShutdownReason().isPresent();
+        this.shuttingDown = shuttingDown;
+        runs = running.unique();
+        actors = running.states();
     }
 
     DowningDecision downing() {
@@ -59,17 +49,6 @@ public final class ClusterView implements NodeView {
         return shuttingDown;
     }
 
-    /** Returns the names of the members that count for the split-brain resolver. */
-    public List<String> votingMembers() {
-        List<String> up = new ArrayList<>();
-        for (Member member : state.getMembers()) {
-            if (member.status() == MemberStatus.up() || member.status() == MemberStatus.leaving()) {
-                up.add(names.apply(member.address()));
-            }
-        }
-        return up;
-    }
-
     List<String> runs() {
         return runs;
     }
@@ -78,6 +57,16 @@ public final class ClusterView implements NodeView {
     public List<String> entities() {
         return runs.stream().filter(name -> name.startsWith(ENTITY))
                 .map(name -> name.substring(ENTITY.length())).toList();
+    }
+
+    /** Returns the running singletons, each as {@code singleton NAME}. */
+    public List<String> singletons() {
+        return runs.stream().filter(name -> name.startsWith(SINGLETON)).toList();
+    }
+
+    /** Returns true if this node counts the node with a name as a full member of its cluster. */
+    public boolean isUp(String node) {
+        return members.voting().contains(node);
     }
 
     /** Returns the states of the running actors. */
@@ -101,23 +90,15 @@ public final class ClusterView implements NodeView {
     }
 
     /** Returns the number of members that are up and reachable. */
-    int reachableMembers() {
-        int reachable = 0;
-        for (Member member : state.getMembers()) {
-            boolean up = member.status() == MemberStatus.up() && !state.getUnreachable().contains(member);
-            reachable += up ? 1 : 0;
-        }
-        return reachable;
+    long reachableMembers() {
+        return members.reachable();
     }
 
     @Override
     public void fields(BiConsumer<String, Object> field) {
-        List<String> members = new ArrayList<>();
-        for (Member member : state.getMembers()) {
-            String unreachable = state.getUnreachable().contains(member) ? " unreachable" : "";
-            members.add(names.apply(member.address()) + " " + member.status() + unreachable);
+        if (members != MemberList.NONE) {
+            field.accept("members", members.describe());
         }
-        field.accept("members", members);
         if (downing != null) {
             field.accept("resolver", downing.toString());
         }

@@ -1,11 +1,13 @@
 package dev.heddle.akka.cluster;
 
+import akka.actor.ActorCell;
+import akka.actor.ActorRefProvider;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
 import akka.actor.InternalActorRef;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.akka.actor.ControlledDispatcher;
 import scala.Option;
 import scala.Product;
 
@@ -34,10 +36,10 @@ public final class RemotingAdvice {
                 : null;
     }
 
-    /** Returns the transport of an actor system in the process that is running or being observed, or null. */
-    private static Object transport(Object provider) {
-        SimulatedProcess process = SimulatedProcess.current();
-        return process != null && process.attachment() instanceof Host host ? host.transport(provider) : null;
+    /** Returns the simulated transport of an actor system, or null. An observer may ask for that of any node. */
+    private static Object transport(ActorRefProvider provider) {
+        ActorCell root = ActorHost.cellOf(provider.rootGuardian());
+        return ((ControlledDispatcher) root.dispatcher()).host() instanceof Host host ? host.transport(provider) : null;
     }
 
     /** Called before an actor system terminates. */

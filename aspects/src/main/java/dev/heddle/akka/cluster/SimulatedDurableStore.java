@@ -3,27 +3,34 @@ package dev.heddle.akka.cluster;
 import akka.actor.AbstractActor;
 import akka.actor.ExtendedActorSystem;
 import akka.cluster.ddata.DurableStore.DurableDataEnvelope;
-import akka.cluster.ddata.DurableStore.LoadAll$;
-import akka.cluster.ddata.DurableStore.LoadAllCompleted$;
 import akka.cluster.ddata.DurableStore.LoadData;
 import akka.cluster.ddata.DurableStore.Store;
 import akka.cluster.ddata.DurableStore.StoreReply;
 import akka.remote.MessageSerializer;
-import akka.remote.RemoteActorRefProvider;
 import akka.remote.WireFormats.SerializedMessage;
 import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorHost;
 import java.util.Map;
 import scala.collection.immutable.Map.Map1;
+
+import akka.cluster.ddata.DurableStore.LoadAll$;
+import akka.cluster.ddata.DurableStore.LoadAllCompleted$;
 
 /** Stores the durable part of Akka's distributed data on the node's simulated disk instead of in files. */
 public final class SimulatedDurableStore extends AbstractActor {
     private final ExtendedActorSystem system = (ExtendedActorSystem) getContext().getSystem();
-    private final Map<String, SerializedMessage> data;
+    private final Map<String, Object> data;
+
+    /** An {@link ActorHost} whose node has a disk. */
+    public interface Host {
+
+        /** Returns the serialized entries of a store. They survive crashes. */
+        Map<String, Object> durableData(String store);
+    }
 
     /** Called by Akka, which passes the settings of the store that this one replaces. */
     public SimulatedDurableStore(Config unused) {
-        SimulatedTransport transport = (SimulatedTransport) ((RemoteActorRefProvider) system.provider()).transport();
-        data = transport.durableData(getSelf().path().parent().toStringWithoutAddress());
+        data = ((Host) ActorHost.current()).durableData(getSelf().path().parent().toStringWithoutAddress());
     }
 
     @Override
@@ -36,7 +43,8 @@ public final class SimulatedDurableStore extends AbstractActor {
 
     private void load() {
         data.forEach((key, value) -> {
-            DurableDataEnvelope loaded = (DurableDataEnvelope) MessageSerializer.deserialize(system, value);
+            DurableDataEnvelope loaded =
+                    (DurableDataEnvelope) MessageSerializer.deserialize(system, (SerializedMessage) value);
             getSender().tell(new LoadData(new Map1<>(key, loaded)), getSelf());
         });
         getSender().tell(LoadAllCompleted$.MODULE$, getSelf());

@@ -5,35 +5,40 @@ import akka.actor.ActorPath;
 import akka.actor.ActorRef;
 import akka.actor.ActorSelectionMessage;
 import akka.actor.Address;
+import akka.actor.Dropped;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
 import akka.actor.RootActorPath;
 import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.LoggingAdapter;
-import akka.event.NoLogging$;
 import akka.remote.AddressUidExtension;
 import akka.remote.HeartbeatMessage;
 import akka.remote.MessageSerializer;
+import akka.remote.OversizedPayloadException;
 import akka.remote.RemoteActorRef;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.RemoteTransport;
 import akka.remote.UniqueAddress;
 import akka.remote.WireFormats.SerializedMessage;
 import akka.remote.artery.GracefulShutdownQuarantinedEvent;
-import akka.remote.artery.InboundEnvelope$;
 import akka.remote.artery.MessageDispatcher;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import akka.serialization.Serialization;
-import akka.serialization.Serialization$;
+import dev.heddle.akka.text.Texts;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import scala.Option;
 import scala.concurrent.Future;
+
+import akka.event.NoLogging$;
+import akka.remote.artery.InboundEnvelope$;
+import akka.serialization.Serialization$;
 
 /**
  * Replaces Artery, Akka's transport between nodes: each message is serialized and becomes an event of the engine.
@@ -43,7 +48,14 @@ import scala.concurrent.Future;
  */
 public final class SimulatedTransport extends RemoteTransport {
     private final Wire wire;
-    private final Set<Long> quarantined = new HashSet<>();
+    private final RemotingSettings settings;
+    private final ToLongFunction<ActorPath> frameBytes;
+    private final int queueSize;
+    /** The uids of the quarantined systems, each with true if it has left gracefully. */
+    private final Map<Long, Boolean> quarantined = new HashMap<>();
+    /** The messages that have not been serialized yet, and their number for each address. */
+    private final Deque<Runnable> outbound = new ArrayDeque<>();
+    private final Map<Address, Integer> queued = new HashMap<>();
     /** The uid of the incarnation that last sent something, by its address. */
     private final Map<Address, Long> peers = new HashMap<>();
     private MessageDispatcher dispatcher;
@@ -66,21 +78,35 @@ public final class SimulatedTransport extends RemoteTransport {
          * Sends a message to another node. It is lost if no process runs there.
          *
          * @param message the message to show in traces
-         * @param lossless true if the network must deliver it, unless the receiver crashes
          * @param arrives called with the receiver's transport when it arrives
          */
-        void send(ActorPath to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives);
+        void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives);
 
-        /** Returns the entries of a durable store of this node. They survive crashes. */
-        Map<String, SerializedMessage> durableData(String store);
+        /** Runs code when the running handler returns or waits. By default, runs it at once. */
+        default void later(Runnable code) {
+            code.run();
+        }
 
-        /** Reports a message that cannot be serialized. */
+        /** Reports a message that cannot be serialized, or is too large. */
         void failed(Throwable cause);
+    }
+
+    /** The ways in which a message travels. */
+    public enum Route {
+        /** In order with the other messages. A broken connection loses the message. */
+        ORDINARY,
+        /** In order with the other messages. The message arrives unless its receiver crashes. */
+        RELIABLE,
+        /** Reliably, and over a connection of its own, so that it can overtake ordinary messages. */
+        CONTROL
     }
 
     public SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, Wire wire) {
         super(system, provider);
         this.wire = wire;
+        settings = new RemotingSettings(system.settings().config());
+        frameBytes = settings.frameBytes();
+        queueSize = settings.queueSize();
     }
 
     private UniqueAddress self() {
@@ -94,20 +120,52 @@ public final class SimulatedTransport extends RemoteTransport {
         wire.started();
     }
 
+    /**
+     * Queues a message. As in Artery, it is serialized later, so a change that its sender still makes is sent too. The
+     * messages of Akka's own protocols never change, so they skip an empty queue.
+     */
     @Override
     public void send(Object message, ActorRef sender, RemoteActorRef recipient) {
-        SimulatedTransport to = wire.at(recipient.path().address());
+        Address address = recipient.path().address();
+        SimulatedTransport to = wire.at(address);
         // Actor selections bypass the quarantine, because they may reach a new incarnation.
         boolean selection = message instanceof ActorSelectionMessage;
-        if (closed || to != null && !selection && quarantined.contains(to.uid) || isSuperfluous(message)) {
-            return;
-        }
         Object content = selection ? ((ActorSelectionMessage) message).msg() : message;
+        if (closed || to != null && !selection && quarantined.containsKey(to.uid) || isSuperfluous(message)) {
+            return;
+        } else if (outbound.isEmpty() && Texts.isInternal(content)) {
+            transmit(message, content, sender, recipient);
+        } else if (message instanceof SystemMessage || queued.merge(address, 1, Integer::sum) <= queueSize) {
+            outbound.add(() -> transmit(message, content, sender, recipient));
+            if (outbound.size() == 1) {
+                wire.later(this::flush);
+            }
+        } else {
+            system().eventStream().publish(new Dropped(
+                    message, "Due to overflow of send queue, size [" + queueSize + "]", sender, recipient));
+            system().deadLetters().tell(content, sender);
+        }
+    }
+
+    private void flush() {
+        while (!outbound.isEmpty()) {
+            outbound.remove().run();
+        }
+        queued.clear();
+    }
+
+    /** @param content the message without the wrapper of an actor selection */
+    private void transmit(Object message, Object content, ActorRef sender, RemoteActorRef recipient) {
         try {
             SerializedMessage serialized = MessageSerializer.serialize(system(), message);
+            long limit = frameBytes.applyAsLong(recipient.path());
+            if (serialized.getSerializedSize() > limit) {
+                throw new OversizedPayloadException("a " + content.getClass().getSimpleName() + " is dropped, because"
+                        + " it is larger than the maximum-frame-size of " + limit + " bytes");
+            }
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : pathWithAddress(sender);
-            wire.send(recipient.path(), content, message instanceof SystemMessage,
+            wire.send(recipient.path(), content, routeOf(message, receiver),
                     there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
         } catch (Exception e) {
             // Report the root cause: Akka's exception names only the wrapper, such as ShardingEnvelope.
@@ -117,6 +175,16 @@ public final class SimulatedTransport extends RemoteTransport {
             }
             wire.failed(cause);
         }
+    }
+
+    /** The system messages for a remotely deployed actor stay in order, because they must not overtake its creation. */
+    private Route routeOf(Object message, String receiver) {
+        if (!(message instanceof SystemMessage)) {
+            return Route.ORDINARY;
+        }
+        boolean inOrder = !settings.hasControlStream() || receiver.contains("/remote/")
+                || message instanceof DeathWatchNotification && settings.flushesBeforeDeathWatch();
+        return inOrder ? Route.RELIABLE : Route.CONTROL;
     }
 
     /**
@@ -144,8 +212,8 @@ public final class SimulatedTransport extends RemoteTransport {
         if (closed || dispatcher == null) {
             return;
         }
-        if (quarantined.contains(from.uid)) {
-            if (!heartbeat) {
+        if (quarantined.containsKey(from.uid)) {
+            if (!heartbeat && (!quarantined.get(from.uid) || settings.propagatesHarmlessQuarantine())) {
                 refuse(from);
             }
             return;
@@ -159,7 +227,7 @@ public final class SimulatedTransport extends RemoteTransport {
 
     /** Tells another node that this one has quarantined it. */
     private void refuse(SimulatedTransport other) {
-        wire.send(RootActorPath.apply(other.wire.address(), "/"), "Quarantined", false,
+        wire.send(RootActorPath.apply(other.wire.address(), "/"), "Quarantined", Route.ORDINARY,
                 there -> there.quarantinedBy(self()));
     }
 
@@ -180,7 +248,7 @@ public final class SimulatedTransport extends RemoteTransport {
      */
     public void quarantine(Address address, Option<Object> incarnation, String reason, boolean harmless) {
         if (!incarnation.isDefined() || !incarnation.get().equals(peers.get(address))
-                || !quarantined.add((Long) incarnation.get())) {
+                || quarantined.putIfAbsent((Long) incarnation.get(), harmless) != null) {
             return;
         }
         UniqueAddress node = new UniqueAddress(address, (Long) incarnation.get());
@@ -195,11 +263,6 @@ public final class SimulatedTransport extends RemoteTransport {
         }
     }
 
-    /** Returns the entries of a durable store of this node. They survive crashes. */
-    Map<String, SerializedMessage> durableData(String store) {
-        return wire.durableData(store);
-    }
-
     /** Returns true once the transport has been shut down. */
     public boolean isClosed() {
         return closed;
@@ -207,6 +270,7 @@ public final class SimulatedTransport extends RemoteTransport {
 
     @Override
     public Future<Done> shutdown() {
+        flush();
         closed = true;
         return Future.successful(Done.getInstance());
     }

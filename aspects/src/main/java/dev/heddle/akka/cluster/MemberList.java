@@ -1,0 +1,80 @@
+package dev.heddle.akka.cluster;
+
+import akka.actor.ActorSystem;
+import akka.actor.Address;
+import akka.actor.ExtendedActorSystem;
+import akka.cluster.Cluster;
+import akka.cluster.ClusterEvent.CurrentClusterState;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the class path. */
+public final class MemberList {
+
+    /** The members that a system without a cluster knows. */
+    public static final MemberList NONE = new MemberList(null, null);
+
+    private final CurrentClusterState state;
+    private final Function<Address, String> names;
+
+    private MemberList(CurrentClusterState state, Function<Address, String> names) {
+        this.state = state;
+        this.names = names;
+    }
+
+    /** Returns true if an actor system has Akka Cluster. Only then may the other methods be called for it. */
+    public static boolean isClustered(ExtendedActorSystem system) {
+        return system.provider().getClass().getSimpleName().equals("ClusterActorRefProvider");
+    }
+
+    /** @param names returns the name of the node at an address */
+    public static MemberList of(ActorSystem system, Function<Address, String> names) {
+        return new MemberList(Cluster.get(system).state(), names);
+    }
+
+    /** Returns true once an actor system has left its cluster. */
+    public static boolean hasLeft(ActorSystem system) {
+        return Cluster.get(system).isTerminated();
+    }
+
+    /** Joins the cluster of some members. Founds a new cluster if they consist of the system's own address. */
+    public static void join(ExtendedActorSystem system, List<Address> members) {
+        if (members.equals(List.of(system.provider().getDefaultAddress()))) {
+            Cluster.get(system).join(members.get(0));
+        } else {
+            Cluster.get(system).joinSeedNodes(members);
+        }
+    }
+
+    private Stream<Member> members() {
+        return StreamSupport.stream(state.getMembers().spliterator(), false);
+    }
+
+    public boolean isEmpty() {
+        return state == null || !state.getMembers().iterator().hasNext();
+    }
+
+    /** Returns the names of the members that count for the split-brain resolver. */
+    public List<String> voting() {
+        return isEmpty() ? List.of() : members()
+                .filter(member -> member.status() == MemberStatus.up() || member.status() == MemberStatus.leaving())
+                .map(member -> names.apply(member.address())).toList();
+    }
+
+    /** Returns the number of members that are up and reachable. */
+    long reachable() {
+        return isEmpty() ? 0 : members()
+                .filter(member -> member.status() == MemberStatus.up() && !state.getUnreachable().contains(member))
+                .count();
+    }
+
+    /** Returns a text for each member, such as {@code n2 Up unreachable}. */
+    List<String> describe() {
+        return isEmpty() ? List.of() : members().map(member -> names.apply(member.address()) + " " + member.status()
+                + (state.getUnreachable().contains(member) ? " unreachable" : "")).toList();
+    }
+}
