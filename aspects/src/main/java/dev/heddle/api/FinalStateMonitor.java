@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.jvm.LockedStateException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Checks a {@link Scenario#eventually} property. Reading a node whose actor has stopped violates the property. */
@@ -54,6 +55,11 @@ final class FinalStateMonitor implements FairEndMonitor {
         } catch (States.NodeDownException down) {
             return Violation.of(id, List.of(down.node()), "the actor of " + down.node() + " has stopped");
         }
+    }
+
+    @Override
+    public Map<String, String> readings(Cluster cluster) {
+        return states(cluster).readings(property);
     }
 
     private States states(Cluster cluster) {

@@ -42,6 +42,14 @@ public abstract sealed class ScenarioProperties permits Scenario {
     }
 
     /**
+     * Adds a situation that must occur in some execution, such as a retry or a hand-over. It is never violated, but a
+     * search in which it did not occur says so, because the properties were then not tested in that situation.
+     */
+    public Scenario sometimes(String id, Predicate<States> situation) {
+        return property(new Situation(id, definition, situation));
+    }
+
+    /**
      * Adds a property that must become true after faults stop. Every execution then has a fair end (see
      * {@link Scenario#settles}).
      *
@@ -113,6 +121,17 @@ public abstract sealed class ScenarioProperties permits Scenario {
      */
     public Scenario reunites(Duration within) {
         return check(liveness(within, ClusterInvariants.reunited()));
+    }
+
+    /**
+     * Adds the invariant {@code available}: a cluster whose majority is healthy runs its singletons and answers its
+     * clients. After all faults have ended, each kind of command that was sent is sent again, and must be answered.
+     * So every command must have an answer, and must be harmless to repeat.
+     *
+     * @param within the virtual time that the cluster needs to recover from a fault, and that an answer may take
+     */
+    public Scenario staysAvailable(Duration within) {
+        return property(liveness(within.multipliedBy(2), new Availability(definition, within)));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.jvm.LockedStateException;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -47,6 +48,11 @@ record StateProperty(String id, Definition scenario, Supplier<Predicate<States>>
         @Override
         public boolean judged() {
             return judged;
+        }
+
+        @Override
+        public Map<String, String> readings(Cluster cluster) {
+            return new States(cluster, scenario.nodes(), history).readings(holds);
         }
     }
 }

@@ -5,12 +5,14 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.HookError;
+import dev.heddle.jvm.LockedStateException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -87,8 +89,18 @@ public final class States {
 
     /** Returns the stand-in for a service, with the state that it has now. */
     public <T> T of(StandIn<T> service) {
-        read.put(service.type().getSimpleName(), new ActorView(service.instance(), service.instance(), 1));
-        return service.instance();
+        return of((Service<T>) service);
+    }
+
+    /** Returns the state that a simulated service has now. */
+    public <S> S of(Service<S> service) {
+        if (!(service instanceof StandIn) && !history.scenario().services.contains(service)) {
+            throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
+                    + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
+        }
+        S state = service.state();
+        read.put(service.toString(), new ActorView(state, state, 1));
+        return state;
     }
 
     /** Returns true if the node is up and its actor has not stopped. */
@@ -194,6 +206,26 @@ public final class States {
         }
         String values = read.entrySet().stream().map(this::describe).collect(Collectors.joining("; "));
         return Violation.of(id, names, values.isEmpty() ? "the property does not hold" : values);
+    }
+
+    /** Evaluates a property, and returns the values that it has read, with each field of an actor on its own. */
+    Map<String, String> readings(Predicate<States> property) {
+        try {
+            property.test(this);
+        } catch (NodeDownException | LockedStateException unread) {
+            // The values that were read up to then are valid.
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        read.forEach((name, value) -> {
+            if (value instanceof ActorView view && view.state() instanceof Map<?, ?> parts) {
+                parts.forEach((key, part) -> texts.put(name + " " + key, cluster.text(part)));
+            } else if (value instanceof NodeView view) {
+                view.fields((field, part) -> texts.put(name + " " + field, cluster.text(part)));
+            } else if (!name.equals(CLIENTS)) {
+                texts.put(name, cluster.text(value));
+            }
+        });
+        return texts;
     }
 
     private String describe(Map.Entry<String, Object> read) {

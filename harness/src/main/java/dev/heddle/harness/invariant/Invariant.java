@@ -15,6 +15,14 @@ public interface Invariant {
         return false;
     }
 
+    /**
+     * Returns true if this is no property, but a situation that some execution should reach. Its monitor is
+     * {@linkplain Monitor#judged judged} once the situation has occurred.
+     */
+    default boolean isSituation() {
+        return false;
+    }
+
     /** Returns the time that a liveness property may take after faults stop, or null if it has the whole fair end. */
     default Duration within() {
         return null;

@@ -1,6 +1,7 @@
 package dev.heddle.harness.invariant;
 
 import java.util.List;
+import java.util.Map;
 
 /** Watches one execution for violations of an invariant, and keeps the necessary history. */
 public interface Monitor {
@@ -24,6 +25,11 @@ public interface Monitor {
     /** Returns the queries whose answers the monitor still awaits. Called a few times during the fair end. */
     default List<Query> queries(Cluster cluster) {
         return List.of();
+    }
+
+    /** Returns the values that the property reads now, as texts by their names. Explanations follow their changes. */
+    default Map<String, String> readings(Cluster cluster) {
+        return Map.of();
     }
 
     /**

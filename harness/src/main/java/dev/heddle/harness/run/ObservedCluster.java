@@ -112,4 +112,9 @@ final class ObservedCluster implements Cluster {
     public boolean faultFree() {
         return cluster.faultFree();
     }
+
+    @Override
+    public long lastFaultNanos() {
+        return cluster.lastFaultNanos();
+    }
 }

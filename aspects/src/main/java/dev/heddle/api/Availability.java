@@ -1,0 +1,119 @@
+package dev.heddle.api;
+
+import dev.heddle.akka.cluster.ClusterView;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.invariants.FairEndMonitor;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** The invariant of {@link Scenario#staysAvailable}. */
+record Availability(Definition scenario, Duration limit) implements Invariant {
+
+    @Override
+    public String id() {
+        return "available";
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return new Waits();
+    }
+
+    private final class Waits implements FairEndMonitor {
+
+        /** The first command with each text, until a repetition in the fair end has been answered. */
+        private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
+        /** The texts of these repetitions, by operation. */
+        private final Map<Integer, String> repetitions = new HashMap<>();
+        /** The time at which each singleton was last seen running. */
+        private final Map<String, Long> singletons = new TreeMap<>();
+        private long calmSinceNanos;
+        private long checkedNanos;
+        private boolean repeating;
+        private int seen;
+
+        /** Checks the singletons once in each second. */
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            long now = cluster.nowNanos();
+            if (now - checkedNanos < TimeUnit.SECONDS.toNanos(1)) {
+                return null;
+            }
+            checkedNanos = now;
+            List<ClusterView> views = IntStream.range(0, cluster.size()).mapToObj(cluster::view)
+                    .map(ClusterView.class::cast).toList();
+            views.stream().filter(Objects::nonNull).flatMap(view -> view.singletons().stream())
+                    .forEach(name -> singletons.put(name, now));
+            calmSinceNanos =
+                    hasHealthyMajority(cluster, views) ? Math.max(calmSinceNanos, cluster.lastFaultNanos()) : now;
+            return singletons.keySet().stream()
+                    .filter(name -> now - Math.max(calmSinceNanos, singletons.get(name)) > limit.toNanos()).findFirst()
+                    .map(name -> new Violation(id(), List.of(), "singleton", "the " + name + " has not run for "
+                            + Form.seconds(limit.toNanos()) + ", although a majority of the nodes was healthy"))
+                    .orElse(null);
+        }
+
+        /** Returns true if most nodes are members that reach each other, and no other running node reaches them. */
+        private boolean hasHealthyMajority(Cluster cluster, List<ClusterView> views) {
+            int[] running = IntStream.range(0, cluster.size()).filter(node -> views.get(node) != null).toArray();
+            return IntStream.of(running).anyMatch(one -> {
+                int[] group = IntStream.of(running).filter(other -> cluster.connected(one, other)).toArray();
+                return IntStream.of(group).filter(node -> views.get(node).isUp(cluster.name(node))).count() * 2
+                        > cluster.size() && IntStream.of(group).allMatch(from -> IntStream.of(running).allMatch(to ->
+                        cluster.connected(from, to) == cluster.connected(one, to)
+                                && cluster.connected(to, from) == cluster.connected(one, to)));
+            });
+        }
+
+        private Collection<ClientEvent> unconfirmed(Cluster cluster) {
+            for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
+                ClientEvent event = events.get(seen);
+                if (event instanceof ClientEvent.Answered) {
+                    unconfirmed.remove(repetitions.get(event.operation()));
+                } else if (repeating) {
+                    repetitions.put(event.operation(), event.text());
+                } else if (!event.client().equals(Workload.PROBER)) {
+                    unconfirmed.putIfAbsent(event.text(), event);
+                }
+            }
+            return unconfirmed.values();
+        }
+
+        @Override
+        public List<Query> queries(Cluster cluster) {
+            List<Query> queries = unconfirmed(cluster).stream().map(command -> new Query(command.client(),
+                    scenario.nodes().stream().filter(node -> scenario.commands().sends(command.text(), node)).toList(),
+                    command.text())).toList();
+            repeating = true;
+            return queries;
+        }
+
+        @Override
+        public boolean awaits(Cluster cluster) {
+            return isOwedBy(cluster) && !unconfirmed(cluster).isEmpty();
+        }
+
+        @Override
+        public Violation unmet(Cluster cluster) {
+            return unconfirmed(cluster).stream().filter(command -> repetitions.containsValue(command.text()))
+                    .findFirst()
+                    .map(command -> Violation.of(id(), List.of(), "no node answers " + command.text() + " in the end"))
+                    .orElse(null);
+        }
+    }
+}
