@@ -49,7 +49,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-http-core_${scala.binary.version}</artifactId>
+      <artifactId>pekko-http_${scala.binary.version}</artifactId>
       <version>1.1.0</version>
       <scope>provided</scope>
     </dependency>
@@ -58,6 +58,19 @@
       <artifactId>pekko-persistence_${scala.binary.version}</artifactId>
       <version>${pekko.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <!-- Only to compile against. An old version, so that the adapter uses nothing that newer ones have added. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-query_${scala.binary.version}</artifactId>
+      <version>1.1.5</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -94,6 +107,7 @@
               <outputDirectory>${project.build.directory}/newest</outputDirectory>
               <includeScope>provided</includeScope>
               <includeGroupIds>org.apache.pekko,com.typesafe,org.scala-lang</includeGroupIds>
+              <excludeArtifactIds>pekko-persistence-query_${scala.binary.version}</excludeArtifactIds>
             </configuration>
           </execution>
           <!-- For HookedModulesTest: the oldest version of each module that aspects advise. -->
@@ -198,7 +212,7 @@
                 </copy>
                 <copy todir="${translated}/test" encoding="UTF-8" preservelastmodified="true">
                   <fileset dir="${project.basedir}/../aspects/src/test/java"
-                      includes="dev/heddle/scenarios/**" excludes="**/Modules.java **/Persisting.java"/>
+                      includes="dev/heddle/scenarios/**" excludes="**/Modules.java **/Networked.java **/Persisting.java"/>
                   <filterchain refid="pekko"/>
                 </copy>
               </target>

@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-persistence_${scala.binary.version}</artifactId>
+      <artifactId>akka-persistence-query_${scala.binary.version}</artifactId>
       <version>${akka.version}</version>
       <scope>provided</scope>
     </dependency>

@@ -325,6 +325,7 @@
                   <fileset dir="${project.basedir}/../raft-invariants/target/classes" includes="dev/**"/>
                   <fileset dir="${project.basedir}/../runner/target/classes" includes="dev/**"/>
                   <fileset dir="${project.basedir}/../junit/target/classes" includes="dev/**"/>
+                  <fileset dir="${project.basedir}/../jvm/target/classes" includes="**/net/Connection.class"/>
                 </resources>
                 <jar destfile="${project.build.directory}/heddle-api-akka.jar"
                     modificationtime="${project.build.outputTimestamp}">

@@ -24,6 +24,11 @@ public aspect StaticCaches {
         return ConfigCache.systemProperties();
     }
 
+    @Advises(value = "com.typesafe.config.impl.ConfigImpl", method = "envVariablesAsConfigObject")
+    Object around() : execution(* com.typesafe.config.impl.ConfigImpl.envVariables*AsConfigObject()) {
+        return ConfigCache.environment(thisJoinPointStaticPart.getSignature().getName().contains("Overrides"));
+    }
+
     @Advises(value = "com.typesafe.config.impl.ConfigImpl", method = "computeCachedConfig")
     Config around(ClassLoader loader, String name, Callable<Config> compute) :
             execution(Config com.typesafe.config.impl.ConfigImpl.computeCachedConfig(..))

@@ -27,9 +27,9 @@ public aspect Systems {
     }
 
     @Advises(value = "akka.actor.ActorSystemImpl", method = "<init>")
-    ActorSystem.Settings around(Config config, String name) :
-            call(ActorSystem.Settings.new(..)) && within(ActorSystemImpl) && args(*, config, name, *) {
-        return proceed(ProcessAdvice.config(config, name), name);
+    ActorSystem.Settings around(ClassLoader loader, Config config, String name) :
+            call(ActorSystem.Settings.new(..)) && within(ActorSystemImpl) && args(loader, config, name, *) {
+        return proceed(loader, ProcessAdvice.config(loader, config, name), name);
     }
 
     @Advises(value = "akka.actor.ActorSystemImpl", method = "start")
@@ -71,7 +71,7 @@ public aspect Systems {
     Object around(final Object id) : call(* *.createExtension(..)) && target(id) && within(ActorSystemImpl) {
         return SharedAdvice.createExtension(id, new Supplier<Object>() {
             public Object get() {
-                Extensions.requireSupported(id);
+                Extensions.requireSupported(id, SharedAdvice.isShared());
                 return proceed(id);
             }
         });

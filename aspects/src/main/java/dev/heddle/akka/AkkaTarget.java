@@ -49,17 +49,24 @@ final class AkkaTarget implements Target {
             }
             """;
 
-    /** The settings if each node is a separate actor system. */
-    private static final String CLUSTER = """
+    /** The settings if each node is a process. */
+    private static final String PROCESSES = """
             akka {
-              actor.provider = cluster
+              java-flight-recorder.enabled = off
               coordinated-shutdown.exit-jvm = off
               cluster.jmx.enabled = off
               cluster.distributed-data.durable.store-actor-class = dev.heddle.akka.cluster.SimulatedDurableStore
               cluster.sharding.distributed-data.durable.store-actor-class =
                 ${akka.cluster.distributed-data.durable.store-actor-class}
-              remote.artery.enabled = on
               remote.artery.transport = tcp
+            }
+            """;
+
+    /** The settings if Heddle creates the actor systems of a cluster. */
+    private static final String CLUSTER = """
+            akka {
+              actor.provider = cluster
+              remote.artery.enabled = on
             }
             """;
 
@@ -74,10 +81,12 @@ final class AkkaTarget implements Target {
     AkkaTarget(Scenario scenario, ClassLoader loader, StaticState statics) {
         definition = Definition.of(scenario);
         commands = definition.commands();
-        Config own = ConfigFactory.parseString(QUIET + (definition.application() == null ? ONE_SYSTEM : CLUSTER))
+        boolean shared = definition.application() == null;
+        Config own = ConfigFactory
+                .parseString(QUIET + (shared ? ONE_SYSTEM : definition.runsMain() ? PROCESSES : PROCESSES + CLUSTER))
                 .withFallback(ConfigFactory.parseString(definition.config()));
-        Config complete = own.withFallback(ConfigFactory.load(loader)).resolve();
-        defined = new DefinedScenario(definition, definition.application() == null ? complete : own, loader, statics);
+        defined = new DefinedScenario(
+                definition, shared ? own.withFallback(ConfigFactory.load(loader)).resolve() : own, loader, statics);
     }
 
     @Override

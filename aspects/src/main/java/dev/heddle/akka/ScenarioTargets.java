@@ -139,7 +139,11 @@ public final class ScenarioTargets implements TargetFactory {
             Object[] arguments = Stream.of(method.getParameterTypes())
                     .map(parameter -> parameter == Setup.class ? setup : newInstance())
                     .toArray();
-            return (Scenario) method.invoke(instance, arguments);
+            Scenario scenario = (Scenario) method.invoke(instance, arguments);
+            if (scenario != null) {
+                Definition.of(scenario).applyOptions(setup);
+            }
+            return scenario;
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException refused) {
                 String causes = CauseChain.causes(refused, Throwable::toString);

@@ -15,6 +15,10 @@ final class AnswerHistory {
         this.scenario = scenario;
     }
 
+    Definition scenario() {
+        return scenario;
+    }
+
     List<Object> upTo(Cluster present) {
         List<ClientEvent> events = present.clients();
         for (; seen < events.size(); seen++) {

@@ -11,4 +11,10 @@ public interface ApplicationMain {
         /** @param node the number of the node: 1 for {@code n1} */
         void run(int node) throws Exception;
     }
+
+    /** A {@code main} method itself, as in {@code ShopApplication::main}. */
+    @FunctionalInterface
+    interface WithArguments {
+        void run(String[] arguments) throws Exception;
+    }
 }

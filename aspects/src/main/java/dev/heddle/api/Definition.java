@@ -45,7 +45,12 @@ public final class Definition {
     final Map<String, Double> weights = new TreeMap<>();
     /** The start-up code of a cluster node by its number from 1, or null if the scenario is not a cluster. */
     IntFunction<Object> application;
-    boolean commandsGoToGuardian;
+    /** True if the nodes run main methods; false if Heddle creates their actor systems, as members of a cluster. */
+    boolean runsMain;
+    /** True if all nodes run the same code with the same settings, so that they cannot choose their own addresses. */
+    boolean identicalNodes;
+    boolean realRemoting;
+    final List<Service<?>> services = new ArrayList<>();
     int clients = DEFAULT_CLIENTS;
     Set<FaultKind> tolerates = Set.of();
     Timing timing = Timing.SIMULATED;
@@ -59,7 +64,6 @@ public final class Definition {
     Function<Object, String> messageText;
     String config = "";
     private final List<String> names;
-    private List<StandIn<?>> standIns = List.of();
     private String systemName;
 
     Definition(List<? extends NodeSpec<?, ?>> specs) {
@@ -83,12 +87,12 @@ public final class Definition {
 
     /** Calls a scenario method, and assigns the stand-ins that it creates to the returned scenario. */
     public static Scenario collectStandIns(Supplier<Scenario> method) {
-        List<StandIn<?>> created = new ArrayList<>();
+        List<Service<?>> created = new ArrayList<>();
         StandIn.CREATED.set(created);
         try {
             Scenario scenario = method.get();
             if (scenario != null) {
-                scenario.definition.standIns = created;
+                scenario.definition.services.addAll(created);
             }
             return scenario;
         } finally {
@@ -96,9 +100,8 @@ public final class Definition {
         }
     }
 
-    /** Forgets the state of the scenario's stand-ins after an execution. */
-    public void resetStandIns() {
-        standIns.forEach(StandIn::reset);
+    public List<Service<?>> services() {
+        return services;
     }
 
     public List<String> nodes() {
@@ -187,10 +190,40 @@ public final class Definition {
         return application;
     }
 
-    /** Returns true if commands go to the guardian of a node's actor system, even while its main method runs. */
-    public boolean commandsGoToGuardian() {
-        return commandsGoToGuardian;
+    /** Returns true if the nodes run the application's main methods, which create the actor systems. */
+    public boolean runsMain() {
+        return runsMain;
     }
+
+    /** Returns true if all nodes have the same code and settings. */
+    public boolean hasIdenticalNodes() {
+        return identicalNodes;
+    }
+
+    /** Returns true if Akka's own transport runs on the simulated TCP. */
+    public boolean usesRealRemoting() {
+        return realRemoting;
+    }
+
+    /** Returns the system properties that the scenario sets for a node. */
+    public Map<String, String> properties(String node) {
+        return nodes.get(node) instanceof ProcessSpec process ? process.properties : Map.of();
+    }
+
+    /** Returns the environment variables that the scenario sets for a node. */
+    public Map<String, String> environment(String node) {
+        return nodes.get(node) instanceof ProcessSpec process ? process.environment : Map.of();
+    }
+
+    /** Declares the options that every scenario with processes has, and applies their values. */
+    public void applyOptions(Setup setup) {
+        if (application != null) {
+            realRemoting |= setup.option("remoting", "Heddle's fast transport, or Akka's own on the simulated TCP",
+                    Remoting.FAST) == Remoting.REAL;
+        }
+    }
+
+    private enum Remoting { FAST, REAL }
 
     /** Returns the function that renders messages in schedules, or null for the default text. */
     public Function<Object, String> messageText() {

@@ -36,11 +36,7 @@ public interface NodeContext {
         return Adapter.toTyped(ref(name));
     }
 
-    /**
-     * Returns an external service for this node's actors. Each call reaches the stand-in at once, and a result that is
-     * a {@code CompletionStage} or a {@code Future} arrives later, as a separate event. With the fault {@code service},
-     * it may fail although the call took effect.
-     */
+    /** Returns {@link StandIn#client}, and adds the stand-in to the scenario. */
     <T> T use(StandIn<T> service);
 
     /** Returns the node's disk, whose synced records survive crashes. */

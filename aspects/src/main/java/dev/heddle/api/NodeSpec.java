@@ -12,7 +12,7 @@ import java.util.function.Function;
  * @param <A> the type of the actor
  * @param <S> the type of the state
  */
-public final class NodeSpec<A, S> {
+public sealed class NodeSpec<A, S> permits ProcessSpec {
     final String name;
     final ActorFactory<A> actor;
     final List<Function<NodeContext, Object>> firstMessages;
@@ -31,6 +31,10 @@ public final class NodeSpec<A, S> {
         this.stateOwner = stateOwner;
         this.state = state;
         this.receiver = receiver;
+    }
+
+    NodeSpec(String name) {
+        this(Objects.requireNonNull(name, "name"), node -> null, List.of(), null, null, "");
     }
 
     static <A> NodeSpec<A, A> of(String name, ActorFactory<A> actor) {
@@ -74,9 +78,10 @@ public final class NodeSpec<A, S> {
     /**
      * Returns a copy whose commands go to a child actor.
      *
-     * @param path the path below the node's top-level actor, such as {@code worker} or {@code carts/cart-1}
+     * @param path the path below the node's top-level actor, such as {@code worker} or {@code carts/cart-1}; for
+     *     a process, the whole path of an actor, such as {@code /user/shop}
      */
     public NodeSpec<A, S> child(String path) {
-        return new NodeSpec<>(name, actor, firstMessages, stateOwner, state, path);
+        return new NodeSpec<>(name, actor, firstMessages, stateOwner, state, path.replaceFirst("^/", ""));
     }
 }

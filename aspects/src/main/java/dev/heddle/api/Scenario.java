@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -84,26 +85,48 @@ public final class Scenario extends ScenarioProperties {
      * @param application starts the application's actors. Clients' commands go to the actor that it returns.
      */
     public static Scenario cluster(int size, Function<ActorSystem<Void>, ?> application) {
-        return new Scenario(size, (definition, node) ->
+        Scenario scenario = new Scenario(numbered(size), (definition, node) ->
                 application.apply(Adapter.toTyped(akka.actor.ActorSystem.create(definition.systemName()))));
+        scenario.definition.identicalNodes = true;
+        return scenario;
     }
 
     /**
-     * Creates a scenario of a cluster, whose nodes run the application's own {@code main} method. Each creates an actor
-     * system. Clients' commands go to the guardian of that system.
+     * Creates a scenario whose nodes {@code n1}, {@code n2} and so on are processes that run the application's own
+     * {@code main} method. Clients' commands go to its HTTP server, or to the guardian of its actor system.
      */
     public static Scenario processes(int size, ApplicationMain main) {
-        return processes(size, node -> main.run());
+        Scenario scenario = processes(size, node -> main.run());
+        scenario.definition.identicalNodes = true;
+        return scenario;
     }
 
-    /** Creates a scenario of a cluster whose nodes start differently, for example with different roles. */
+    /** Creates a scenario of processes that start differently, for example with different roles. */
     public static Scenario processes(int size, ApplicationMain.OfNode main) {
-        Scenario scenario = new Scenario(size, (definition, node) -> {
+        return processes(numbered(size), main);
+    }
+
+    /** Creates a scenario of processes that each have their own name, main method and settings. */
+    public static Scenario processes(ProcessSpec... processes) {
+        return processes(Arrays.asList(processes), node -> processes[node - 1].main.run());
+    }
+
+    /** Describes a process: {@code process("worker", Worker::main, "--port", "7002").env("ROLE", "backend")}. */
+    public static ProcessSpec process(String name, ApplicationMain.WithArguments main, String... arguments) {
+        return new ProcessSpec(name, () -> main.run(arguments.clone()), Map.of(), Map.of());
+    }
+
+    private static Scenario processes(List<? extends NodeSpec<?, ?>> nodes, ApplicationMain.OfNode main) {
+        Scenario scenario = new Scenario(nodes, (definition, node) -> {
             Scenario.<RuntimeException>runAndRethrow(main, node);
             return null;
         });
-        scenario.definition.commandsGoToGuardian = true;
+        scenario.definition.runsMain = true;
         return scenario;
+    }
+
+    private static List<NodeSpec<Object, Object>> numbered(int size) {
+        return nodes(size, i -> new NodeSpec<>("n" + i));
     }
 
     /** Runs a main method, and passes on its exceptions as they are. */
@@ -116,21 +139,36 @@ public final class Scenario extends ScenarioProperties {
         }
     }
 
-    private Scenario(int size, BiFunction<Definition, Integer, Object> application) {
-        this(nodes(size, i -> node("n" + i, n -> null)));
+    private Scenario(List<? extends NodeSpec<?, ?>> nodes, BiFunction<Definition, Integer, Object> application) {
+        this(nodes);
         definition.application = node -> application.apply(definition, node);
         definition.limits = Definition.CLUSTER_LIMITS;
         definition.invariants.addAll(ClusterInvariants.oneAtATime());
     }
 
     /**
-     * Describes a stand-in for an external service, see {@link NodeContext#use}.
+     * Describes a stand-in for an external service, see {@link StandIn#client}.
      *
      * @param type the interface through which actors call the service
      * @param factory creates the stand-in, or a mock, for each execution
      */
     public static <T> StandIn<T> standIn(Class<T> type, Supplier<? extends T> factory) {
         return new StandIn<>(type, factory);
+    }
+
+    /** Adds simulated services that the nodes call, such as an {@code HttpService} or an {@code H2Database}. */
+    public Scenario uses(Service<?>... services) {
+        definition.services.addAll(List.of(services));
+        return this;
+    }
+
+    /**
+     * Runs Akka's own transport, Artery, on the simulated TCP. It is slower than Heddle's transport, and its traces do
+     * not show messages. Use it to confirm a find.
+     */
+    public Scenario realRemoting() {
+        definition.realRemoting = true;
+        return this;
     }
 
     /**
@@ -148,6 +186,16 @@ public final class Scenario extends ScenarioProperties {
     @SafeVarargs
     public final Scenario clientsSend(Function<Draws, Object>... messages) {
         return clientsSend(List.copyOf(definition.nodes.values()), messages);
+    }
+
+    /** Lets clients send commands to the actor with a path, such as {@code /user/shop}, in any process. */
+    @SafeVarargs
+    public final Scenario clientsSend(String path, Function<Draws, Object>... messages) {
+        return clientsSend(actorsAt(path), messages);
+    }
+
+    private List<? extends NodeSpec<?, ?>> actorsAt(String path) {
+        return definition.nodes.values().stream().map(node -> node.child(path)).toList();
     }
 
     /** Lets clients send commands to any of these nodes. */
@@ -172,6 +220,12 @@ public final class Scenario extends ScenarioProperties {
     @SafeVarargs
     public final Scenario clientsAsk(BiFunction<Draws, Client, Object>... messages) {
         return clientsAsk(List.copyOf(definition.nodes.values()), messages);
+    }
+
+    /** Lets clients send commands with a reply address to the actor with a path in any process. */
+    @SafeVarargs
+    public final Scenario clientsAsk(String path, BiFunction<Draws, Client, Object>... messages) {
+        return clientsAsk(actorsAt(path), messages);
     }
 
     /** Lets clients send commands with a reply address to any of these nodes. */

@@ -1,21 +1,37 @@
 package dev.heddle.api;
 
+import dev.heddle.akka.internal.Futures;
+import dev.heddle.akka.internal.Internals;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.world.HookError;
+import dev.heddle.jvm.SimulatedThread;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import scala.concurrent.Future;
 
 /**
- * A stand-in for an external service, such as a database or an HTTP client. All nodes share it, and it survives their
- * crashes. Created by {@link Scenario#standIn}.
+ * A stand-in for the client of an external service. Each call reaches the stand-in at once, and a result that is a
+ * {@code CompletionStage} or a {@code Future} arrives later, as a separate event. With the fault {@code service}, it
+ * may fail although the call took effect. Created by {@link Scenario#standIn}.
  *
  * @param <T> the interface through which actors call the service
  */
-public final class StandIn<T> {
+public final class StandIn<T> implements Service<T> {
+
     /** The stand-ins that the running scenario method has created, or null outside of such a method. */
-    static final ThreadLocal<List<StandIn<?>>> CREATED = new ThreadLocal<>();
+    static final ThreadLocal<List<Service<?>>> CREATED = new ThreadLocal<>();
 
     private final Class<T> type;
     private final Supplier<? extends T> factory;
+    private ServiceContext context;
     private T instance;
 
     StandIn(Class<T> type, Supplier<? extends T> factory) {
@@ -34,6 +50,17 @@ public final class StandIn<T> {
         return type;
     }
 
+    @Override
+    public void start(ServiceContext started) {
+        context = started;
+        reset();
+    }
+
+    @Override
+    public T state() {
+        return instance();
+    }
+
     /** Returns the stand-in of the current execution. */
     public T instance() {
         if (instance == null) {
@@ -45,5 +72,50 @@ public final class StandIn<T> {
     /** Forgets the state of an execution. */
     public void reset() {
         instance = null;
+    }
+
+    /** Returns the object to give to the application in place of the real client. */
+    public T client() {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> call(method, arguments)));
+    }
+
+    private Object call(Method method, Object[] arguments) throws Throwable {
+        SimulatedThread caller = SimulatedThread.current();
+        if (caller != null && caller.owner() != null && !caller.owner().node().up()) {
+            // The code of a crashed node is being unwound, and must have no effect.
+            throw new PowerLoss();
+        } else if (context == null) {
+            throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
+        }
+        Object result = Internals.call(method, instance(), arguments);
+        if (!(result instanceof CompletionStage<?> || result instanceof Future<?>)) {
+            return result;
+        }
+        CompletionStage<Void> arrived = context.transmit("callback of " + this + "." + method.getName()
+                + Stream.ofNullable(arguments).flatMap(Stream::of).map(ObjectText::of)
+                        .collect(Collectors.joining(", ", "(", ")")));
+        return result instanceof Future<?> future
+                ? Futures.toScala(after(arrived, Futures.toJava(future)))
+                : after(arrived, (CompletionStage<?>) result);
+    }
+
+    /** Returns the result once it has arrived. Unlike {@code thenCompose}, does not wrap its exception. */
+    private static <V> CompletionStage<V> after(CompletionStage<Void> arrived, CompletionStage<V> result) {
+        CompletableFuture<V> answer = new CompletableFuture<>();
+        arrived.whenComplete((none, lost) -> (lost == null ? result : CompletableFuture.<V>failedFuture(lost))
+                .whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        answer.complete(value);
+                    } else {
+                        answer.completeExceptionally(failure);
+                    }
+                }));
+        return answer;
+    }
+
+    @Override
+    public String toString() {
+        return type.getSimpleName();
     }
 }

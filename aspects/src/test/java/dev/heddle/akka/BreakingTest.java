@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Timeout;
 /** Operations that cannot be controlled are rejected with their location and a fix. */
 @Timeout(60)
 class BreakingTest {
-    private static final String SOCKET = " opened a socket, which Heddle does not simulate (at Breaking.connect(";
+    private static final String SOCKET =
+            " connected to localhost:1, where no node and no simulated service listens (at Breaking.connect(";
 
     private static void assertRejected(String beginning, Rig rig) {
         assertTrue(String.valueOf(rig.uncontrolled()).startsWith(beginning), rig.uncontrolled());

@@ -21,7 +21,7 @@ class HostileActorsTest {
             interrupts all threads                        0
             interrupts its thread group                   13  n changed the security settings of the JVM, or stopped thr
             takes away the class loader                   0
-            accepts a connection                          13  n opened a socket, which Heddle does not simulate (at Host
+            opens a UDP socket                            13  n opened a socket that is asynchronous or not TCP, which H
             starts threads without end                    0
             enters a monitor that a thread holds          0
             sleeps for ever                               0

@@ -62,7 +62,7 @@ final class Rig implements AutoCloseable {
         return target(TARGET_PATH, scenario, nodes, network, options);
     }
 
-    private static Target target(
+    static Target target(
             TargetClassPath opened, String scenario, int nodes, NetworkKind network, Map<String, String> options) {
         try {
             Class<?> type = opened.load("dev.heddle.scenarios." + scenario);

@@ -85,11 +85,7 @@ public final class HostileActors {
             group.interrupt();
         });
         add("takes away the class loader", () -> Thread.currentThread().setContextClassLoader(null));
-        add("accepts a connection", () -> {
-            try (java.net.ServerSocket socket = new java.net.ServerSocket(0)) {
-                socket.accept();
-            }
-        });
+        add("opens a UDP socket", () -> new java.net.DatagramSocket().close());
         add("starts threads without end", () -> {
             while (true) {
                 new Thread(() -> {}).start();

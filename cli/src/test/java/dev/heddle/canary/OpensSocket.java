@@ -2,17 +2,17 @@ package dev.heddle.canary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 
-/** Opens a real socket. */
+/** Opens a socket that is not simulated. */
 public final class OpensSocket extends Canary {
     public OpensSocket() {
         super(OpensSocket::listen);
     }
 
     private static Object listen() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

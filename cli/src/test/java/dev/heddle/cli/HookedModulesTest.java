@@ -49,7 +49,6 @@ class HookedModulesTest {
         "akka-coordination_, akka.coordination.lease.scaladsl.LeaseProvider, loadLease",
         "akka-persistence_, akka.persistence.Persistence, createPlugin",
         "akka-persistence-typed_, akka.persistence.typed.internal.BehaviorSetup, scheduleOnce",
-        "akka-http-core_, akka.http.scaladsl.HttpExt, bindAndHandleAsync",
         "scala-library-, scala.concurrent.ExecutionContext$, global",
         "config-, com.typesafe.config.impl.ConfigImpl, computeCachedConfig"})
     void aRenamedMethodEndsTheRunWithOneSentence(String module, String type, String method) throws IOException {

@@ -91,7 +91,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return texts;
     }
 
-    /** Returns the actor system, or null until it has started. */
+    /** Returns the latest actor system, or null until one has started. */
     public final ActorSystemImpl system() {
         return system;
     }
@@ -154,7 +154,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     }
 
     /** Reports an answer to a client's operation. */
-    final void respond(Endpoint client, int operation, Object message) {
+    public final void respond(Endpoint client, int operation, Object message) {
         Endpoint from = Activity.owner();
         if (from != null) {
             Activity.current().answered(client);

@@ -1,2 +1,2 @@
-/** HTTP requests of clients to an application's own server, without sockets. */
+/** HTTP/1.1 (RFC 9112) for the clients and services outside of the nodes. The nodes use their own libraries. */
 package dev.heddle.akka.http;

@@ -2,6 +2,8 @@ package dev.heddle.akka.internal;
 
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.InjectedException;
+import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Supplier;
 
 /** A wrapper for calls to the user's code. It reports a failure with the name of the method that failed. */
@@ -25,5 +27,13 @@ public final class Hooks {
             throw HookError.wrong(hook, "returned null");
         }
         return result;
+    }
+
+    /** Ends the run with an exception that a future would swallow, unless a fault has caused the exception. */
+    public static void failUnlessInjected(String hook, Throwable thrown) {
+        if (!(thrown instanceof InjectedException || thrown instanceof PowerLoss)) {
+            SimulatedProcess.current().jvm()
+                    .fail(thrown instanceof HookError known ? known : HookError.threw(hook, thrown));
+        }
     }
 }

@@ -1,18 +1,58 @@
 package dev.heddle.akka.internal;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Reads private fields of Akka's objects. */
+/** Access to objects that is the same for all versions of Akka and Scala. */
 public final class Internals {
     private Internals() {}
 
     public static Object read(Object object, String name) {
         try {
-            Field field = object.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(object);
-        } catch (ReflectiveOperationException e) {
+            return read(object, object.getClass().getDeclaredField(name));
+        } catch (NoSuchFieldException e) {
             throw new IllegalStateException("cannot read Akka's field: " + object.getClass() + "." + name, e);
         }
+    }
+
+    /** Returns the first field of a type, which the object's class or one of its superclasses declares. */
+    public static <T> T read(Object object, Class<T> type) {
+        Field field = Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
+                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .filter(candidate -> candidate.getType() == type).findFirst().orElseThrow();
+        return type.cast(read(object, field));
+    }
+
+    private static Object read(Object object, Field field) {
+        try {
+            field.setAccessible(true);
+            return field.get(object);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot read Akka's field: " + field, e);
+        }
+    }
+
+    /** Calls a method, and passes on its exceptions as they are. */
+    public static Object call(Method method, Object receiver, Object[] arguments) throws Throwable {
+        try {
+            method.setAccessible(true);
+            return method.invoke(receiver, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Returns a Scala collection of any version as a list. */
+    public static <T> List<T> list(scala.collection.Iterable<T> collection) {
+        List<T> result = new ArrayList<>();
+        for (scala.collection.Iterator<T> all = collection.iterator(); all.hasNext();) {
+            result.add(all.next());
+        }
+        return result;
     }
 }

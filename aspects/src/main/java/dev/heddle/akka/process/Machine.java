@@ -1,67 +1,95 @@
 package dev.heddle.akka.process;
 
 import akka.actor.Address;
-import akka.remote.WireFormats.SerializedMessage;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.harness.world.Node;
+import dev.heddle.jvm.NodeFiles;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
-/** The part of a node that outlives its processes: its configuration and its durable data. */
+/** The part of a node that outlives its processes: its files, and the configurations that they have used. */
 final class Machine {
+
+    /** The number of configurations that are kept. An application may put a new value into each. */
+    private static final int MAX_CONFIGS = 8;
+
     final Node node;
-    final NodeAddresses addresses;
+    final NodeFiles files = new NodeFiles();
     /** The durable distributed data, by store and key. */
-    final Map<String, Map<String, SerializedMessage>> durableData = new HashMap<>();
+    final Map<String, Map<String, Object>> durableData = new HashMap<>();
+
     /** The settings that override the application's. */
     private final Config overrides;
-    /** The application's configuration, from which {@link #config} is derived. */
-    private Config given;
-    private Config config;
-    private ConfigResults configResults;
+    private final Deque<Configuration> known = new ArrayDeque<>();
 
-    Machine(Node node, NodeAddresses addresses, Config overrides) {
+    /** The configuration of one actor system. It is kept, because merging it takes longer than simulating a minute. */
+    static final class Configuration {
+
+        final Config given;
+        final Config overridden;
+        final RemotingSettings remoting;
+        private Address address;
+        private Config complete;
+        /** Null until an actor system has started with {@link #complete}. */
+        private ConfigResults results;
+
+        private Configuration(Config given, Config overrides, ClassLoader loader) {
+            this.given = given;
+            overridden = overrides.withFallback(given).withFallback(ConfigFactory.defaultReference(loader)).resolve();
+            remoting = new RemotingSettings(overridden);
+        }
+
+        /** Returns the settings for an actor system with an address, which is null for a local system. */
+        Config at(Address wanted) {
+            if (complete == null || !Objects.equals(address, wanted)) {
+                address = wanted;
+                complete = wanted == null || wanted.equals(remoting.address(wanted.system()))
+                        ? overridden
+                        : remoting.with(wanted).withFallback(overridden);
+                results = null;
+            }
+            return complete;
+        }
+
+        /** Keeps the settings of an actor system that has started, so that Akka need not merge them again. */
+        void keep(Config merged) {
+            if (results == null) {
+                complete = merged;
+                results = new ConfigResults(merged);
+            }
+        }
+
+        ConfigResults results() {
+            return results;
+        }
+    }
+
+    Machine(Node node, Config overrides) {
         this.node = node;
-        this.addresses = addresses;
         this.overrides = overrides;
     }
 
-    /**
-     * Returns the configuration of a new actor system: the application's, with the node's address.
-     *
-     * @param name the name of the actor system
-     */
-    Config config(Config applicationConfig, String name) {
+    /** Returns the application's configuration of a new actor system, with Heddle's settings. */
+    Configuration configure(Config given, ClassLoader loader) {
         // Compare by value, because Akka creates an equal object at each start.
-        if (!applicationConfig.equals(given)) {
-            given = applicationConfig;
-            config = overrides.withFallback(applicationConfig).resolve();
-            addresses.assign(seedNodes(), name);
-            Address address = addresses.of(node);
-            config = ConfigFactory.parseString("akka { remote.artery.canonical { hostname = \""
-                    + address.host().get() + "\", port = " + address.port().get() + " } }").withFallback(config);
-            configResults = null;
-        }
-        return config;
+        return known.stream().filter(one -> one.given.equals(given)).findFirst().orElseGet(() -> {
+            if (known.size() == MAX_CONFIGS) {
+                known.remove();
+            }
+            known.add(new Configuration(given, overrides, loader));
+            return known.getLast();
+        });
     }
 
-    /** Keeps the configuration of a new actor system, so that the next start need not merge the defaults again. */
-    void keep(Config merged) {
-        if (configResults == null) {
-            config = merged;
-            configResults = new ConfigResults(config);
-        }
-    }
-
-    List<String> seedNodes() {
-        return config.getConfig("akka").getStringList("cluster.seed-nodes");
-    }
-
-    /** Returns the cache for the configuration, or null during the first start. */
-    ConfigResults configResults() {
-        return configResults;
+    /** Forgets the data of the last execution. */
+    void reset() {
+        files.clear();
+        durableData.clear();
     }
 }

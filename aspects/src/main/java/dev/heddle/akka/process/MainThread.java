@@ -52,18 +52,22 @@ final class MainThread {
         } finally {
             ended = true;
         }
-        if (host.system() == null) {
-            throw HookError.wrong("the application on " + host.name(),
-                    "started no actor system" + recentOutput("; ") + "; create one in its main method");
+        boolean idle = host.system() == null && !host.process.hasThreads();
+        if (idle && port.faultFree() && host.hasIdenticalPeers()) {
+            throw HookError.wrong("the application on " + host.name(), "has ended: it started no actor system and no"
+                    + " thread" + recentOutput("; "));
         }
         host.hasStarted();
         host.wire.listen();
-        if (started instanceof akka.actor.typed.ActorRef<?> typed) {
-            host.reception.open(Adapter.toClassic(typed), true);
-        } else {
-            host.reception.open(started instanceof ActorRef actor ? actor : host.system().guardian(),
-                    started instanceof ActorRef);
+        host.reception.open(started instanceof ActorRef actor ? actor : started == null ? null : classic(started));
+        if (idle || host.hasEnded()) {
+            restart.run();
         }
+    }
+
+    /** Returns the classic reference to a typed actor, or null for any other object. */
+    private static ActorRef classic(Object started) {
+        return started instanceof akka.actor.typed.ActorRef<?> typed ? Adapter.toClassic(typed) : null;
     }
 
     /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */

@@ -1,53 +1,115 @@
 package dev.heddle.akka.process;
 
 import akka.actor.Address;
-import akka.actor.AddressFromURIString;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.harness.world.Node;
+import dev.heddle.jvm.net.TcpNetwork;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
-/** The addresses of a cluster's nodes. */
+/**
+ * The addresses of the actor systems in one execution.
+ *
+ * <p>A system keeps the address that it configures. It gets another one if it leaves the host to its machine, or if
+ * another node has the same address, as happens if all nodes read the same file. It then takes the address of a seed
+ * node or, if there is none left for it, has the name of its node as its host.
+ */
 final class NodeAddresses {
+
     private static final int PORT = 2551;
+    /** The time for which a node waits to see if a seed's address belongs to another node, and its steps. */
+    private static final long PATIENCE_MILLIS = 2_000;
+    private static final long POLL_MILLIS = 250;
 
     private final List<Node> nodes;
-    private final List<Address> addresses = new ArrayList<>();
+    private final boolean identical;
+    private final TcpNetwork tcp;
+    private final Map<Address, Node> owners = new LinkedHashMap<>();
+    /** The address that each node's first member of a cluster has configured. Further members are no seeds. */
+    private final Map<Node, Address> firstConfigured = new HashMap<>();
+    private final Map<String, String> names = new HashMap<>();
+    private final Map<Address, List<Runnable>> awaited = new HashMap<>();
 
-    NodeAddresses(List<Node> nodes) {
+    /** @param identical true if all nodes run the same code with the same settings */
+    NodeAddresses(List<Node> nodes, boolean identical, TcpNetwork tcp) {
         this.nodes = nodes;
+        this.identical = identical;
+        this.tcp = tcp;
     }
 
-    /**
-     * Gives all nodes their addresses, since a node can be mentioned before it starts. A node takes the address of the
-     * seed node with the same index or, if there is none, derives it from its name.
-     */
-    void assign(List<String> seeds, String systemName) {
-        String clusterName = seeds.isEmpty() ? systemName : AddressFromURIString.parse(seeds.get(0)).system();
-        addresses.clear();
-        for (Node node : nodes) {
-            addresses.add(node.index() < seeds.size()
-                    ? AddressFromURIString.parse(seeds.get(node.index()))
-                    : new Address("akka", clusterName, node.name(), PORT));
+    /** Returns the address of an actor system that is starting. May wait for another node. */
+    Address claim(Node node, String systemName, RemotingSettings settings) {
+        Address configured = settings.address(systemName);
+        boolean isFirst = !settings.isClustered()
+                || firstConfigured.computeIfAbsent(node, any -> configured).equals(configured);
+        List<Address> seeds = isFirst ? settings.seedNodes() : List.of();
+        if (identical && isFirst && (nodes.size() > 1 || !seeds.isEmpty()) && settings.isClustered()) {
+            nodes.forEach(one -> assign(one, substitute(one, seeds, withPort(configured, PORT))));
+            return substitute(node, seeds, withPort(configured, PORT));
+        }
+        Address wanted = configured.port().get().equals(0) ? withPort(configured, tcp.freePort()) : configured;
+        int seed = seeds.indexOf(wanted);
+        if (seed >= 0 && seed < nodes.size() && seed != node.index()) {
+            awaitClaimOf(nodes.get(seed));
+        }
+        boolean usable = !wanted.host().get().isEmpty() && owners.getOrDefault(wanted, node) == node;
+        Address address = usable ? wanted : substitute(node, seeds, wanted);
+        assign(node, address);
+        return address;
+    }
+
+    private void awaitClaimOf(Node other) {
+        for (long waited = 0; waited < PATIENCE_MILLIS && !owners.containsValue(other); waited += POLL_MILLIS) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
     }
 
-    Address of(Node node) {
-        return addresses.get(node.index());
+    private static Address withPort(Address address, int port) {
+        return new Address(address.protocol(), address.system(), address.host().get(), port);
+    }
+
+    /** Returns the seed that names a node, or else the seed with the node's index, or else the node's own name. */
+    private Address substitute(Node node, List<Address> seeds, Address configured) {
+        Stream<Address> named = seeds.stream().filter(seed -> seed.host().get().equals(node.name()));
+        Stream<Address> numbered = seeds.stream().skip(node.index()).limit(1)
+                .filter(seed -> nodes.stream().noneMatch(other -> other.name().equals(seed.host().get())));
+        return Stream.concat(named, numbered).filter(seed -> owners.getOrDefault(seed, node) == node).findFirst()
+                .orElse(new Address(configured.protocol(), configured.system(), node.name(),
+                        (Integer) configured.port().get()));
+    }
+
+    private void assign(Node node, Address address) {
+        if (owners.putIfAbsent(address, node) == null) {
+            names.put(address.toString(), node.name());
+            tcp.name(node, address.host().get());
+            awaited.getOrDefault(address, List.of()).forEach(Runnable::run);
+            awaited.remove(address);
+        }
+    }
+
+    /** Runs code when a node first takes an address. */
+    void whenClaimed(Address address, Runnable code) {
+        awaited.computeIfAbsent(address, unknown -> new ArrayList<>()).add(code);
     }
 
     /** Returns the node at an address, or null. */
     Node at(Address address) {
-        int index = addresses.indexOf(address);
-        return index < 0 ? null : nodes.get(index);
+        return owners.get(address);
+    }
+
+    /** Returns true if a node's remoting uses a port. */
+    boolean isRemoting(Node node, int port) {
+        return owners.keySet().stream().anyMatch(address -> at(address) == node && address.port().get().equals(port));
     }
 
     /** Returns the name of the node at an address such as {@code akka://cluster@n1:2551}, or the address itself. */
     String nameAt(String uri) {
-        for (int i = 0; i < addresses.size(); i++) {
-            if (uri.equals(addresses.get(i).toString())) {
-                return nodes.get(i).name();
-            }
-        }
-        return uri;
+        return names.getOrDefault(uri, uri);
     }
 }

@@ -5,7 +5,8 @@ import akka.actor.ActorCell;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
-import akka.cluster.Cluster;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.ExtendedActorSystem;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.actor.ClientRef;
@@ -13,24 +14,29 @@ import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.cluster.ClusterView;
 import dev.heddle.akka.cluster.DowningDecision;
+import dev.heddle.akka.cluster.MemberList;
 import dev.heddle.akka.cluster.RemotingAdvice;
+import dev.heddle.akka.cluster.SimulatedDurableStore;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.scenario.ScenarioSystem;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
+import dev.heddle.akka.service.ServiceCalls;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Node;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** One process of a cluster's node, with the actor system that the application creates in it. */
-final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingAdvice.Host {
+/** One process of a node, with the actor systems that the application creates in it. */
+final class NodeHost extends ActorHost
+        implements DatabaseAdvice.Host, RemotingAdvice.Host, SimulatedDurableStore.Host {
     private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
     private static final String SHARD = "akka.cluster.sharding.Shard";
     private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
@@ -41,8 +47,10 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
 
     final Machine machine;
     final SimulatedProcess process;
+    final ActorSystems systems;
     final NodeWire wire;
     final Reception reception;
+    private final NodeAddresses addresses;
     private final Environment environment;
     private final DatabaseCalls database;
     /** The actors that the application started with {@code systemActorOf}. */
@@ -52,6 +60,8 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
     private boolean starting = true;
+    /** True once the process has been asked to end. */
+    boolean isSignaled;
 
     /** The world outside of a process. */
     interface Environment {
@@ -59,11 +69,15 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
 
         Database database();
 
+        ServiceCalls services();
+
+        NodeAddresses addresses();
+
         /** Returns the wire of a node's running process, or null. */
         NodeWire wire(Node node);
 
-        /** Called when the application has created its actor system. */
-        void systemStarted(NodeHost host);
+        /** Called when the application has created an actor system. */
+        void systemStarted(NodeHost host, ActorSystemImpl system);
     }
 
     /** @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty */
@@ -74,8 +88,10 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
         this.machine = machine;
         this.process = process;
         this.environment = environment;
-        wire = new NodeWire(machine, process, texts(), environment::wire);
-        reception = new Reception(process);
+        addresses = environment.addresses();
+        systems = new ActorSystems(machine, addresses);
+        wire = new NodeWire(process, addresses, texts(), environment::wire);
+        reception = new Reception(this, process, systems, addresses);
         database = new DatabaseCalls(this, environment.database());
         process.attach(this);
     }
@@ -85,17 +101,13 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
         return current() instanceof NodeHost host ? host : null;
     }
 
-    /** Called when the application has created its actor system. */
+    /** Called when the application has created an actor system. */
     void created(ActorSystemImpl own) {
-        if (system() != null) {
-            throw HookError.wrong(
-                    "the application on " + name(), "started a second actor system; a node can have only one");
-        }
+        systems.add(own);
         system(own);
-        machine.keep(own.settings().config());
         DroppedMessages.report(this, own);
-        wire.systemStarted();
-        environment.systemStarted(this);
+        wire.systemStarted(own.provider().getDefaultAddress());
+        environment.systemStarted(this, own);
     }
 
     String name() {
@@ -113,13 +125,25 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
     }
 
     @Override
+    public ServiceCalls services() {
+        return environment.services();
+    }
+
+    @Override
+    public Map<String, Object> durableData(String store) {
+        return machine.durableData.computeIfAbsent(store, name -> new TreeMap<>());
+    }
+
+    @Override
     public Object connect(Object system, Object provider) {
-        return wire.connect(system, provider);
+        return environment.definition().usesRealRemoting()
+                ? null
+                : wire.connect((ExtendedActorSystem) system, provider);
     }
 
     @Override
     public Object transport(Object provider) {
-        return wire.transport();
+        return wire.transport(provider);
     }
 
     @Override
@@ -133,12 +157,33 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
      */
     @Override
     public boolean isStopping() {
-        return starting && machine.node.wasPaused() || system() != null && Cluster.get(system()).isTerminated();
+        return starting && machine.node.wasPaused()
+                || systems.clustered() != null && MemberList.hasLeft(systems.clustered());
     }
 
     /** Called when the main method has returned. */
     void hasStarted() {
         starting = false;
+    }
+
+    /** Returns true while the main method runs. */
+    boolean isStarting() {
+        return starting;
+    }
+
+    /** Returns true if all nodes run the same code. Otherwise this one may be a client that does its work and ends. */
+    boolean hasIdenticalPeers() {
+        return environment.definition().hasIdenticalNodes();
+    }
+
+    /**
+     * Returns true if the process has nothing left to do: its node has left the cluster, or all its actor systems have
+     * terminated and the main method cannot start another.
+     */
+    boolean hasEnded() {
+        List<ActorSystemImpl> running = systems.running();
+        return systems.clustered() != null && !running.contains(systems.clustered())
+                || running.isEmpty() && system() != null && (isSignaled || !starting);
     }
 
     /** Records an actor that the application started with {@code systemActorOf}. */
@@ -159,7 +204,8 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
                 ? (path + "/").startsWith(USER) || !unique.isEmpty() || started.contains(cell.self())
                         || parent != null && mailbox(parent).actor().isApplication()
                 : !type.startsWith("akka.");
-        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, nameOf("", path)), application);
+        String name = nameOf(name(), systems.prefix(cell.system().name()), path);
+        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, name), application);
         // Only the replicator directly below /system has the application's data. The others belong to sharding.
         if (application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length()) {
             actors.add(new Running(actor, application ? unique : ""));
@@ -182,31 +228,37 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
 
     @Override
     public String nameOf(String address, String path) {
-        String owner = nameAt(address);
+        return nameOf(nameAt(address), "", path);
+    }
+
+    /** @param prefix the text that tells the actor's system from the others in its process */
+    private static String nameOf(String owner, String prefix, String path) {
         if (path.startsWith(ClientRef.PATH)) {
             return Event.nodeOf(path.substring(ClientRef.PATH.length()));
         } else if (path.startsWith(TEMP)) {
             return owner + "/ask";
         }
         String folder = (path + "/").startsWith(USER) ? USER : path.startsWith(SYSTEM) ? SYSTEM : "/";
-        String below = path.substring(Math.min(path.length(), folder.length()));
+        String below = prefix + path.substring(Math.min(path.length(), folder.length()));
         return below.isEmpty() ? owner : owner + "/" + below;
     }
 
     /** Returns the name of the node at an address, or of this node if the address has no host. */
     private String nameAt(String uri) {
-        return uri.contains("@") ? machine.addresses.nameAt(uri) : name();
+        return uri.contains("@") ? addresses.nameAt(uri) : name();
     }
 
-    /** Returns true if the node belongs to a cluster. */
-    boolean isMember() {
-        return system() != null && Cluster.get(system()).state().getMembers().iterator().hasNext();
+    /** Returns the members of the node's cluster. */
+    MemberList members() {
+        return systems.clustered() == null
+                ? MemberList.NONE
+                : MemberList.of(systems.clustered(), other -> nameAt(other.toString()));
     }
 
     /** Records a decision of the split-brain resolver. */
     void recordDowning(String decision, List<Address> members) {
         downing = new DowningDecision(decision, members.stream().map(member -> nameAt(member.toString())).toList(),
-                view().votingMembers());
+                members().voting());
     }
 
     /** Returns the state of the node. */
@@ -218,8 +270,10 @@ final class NodeHost extends ActorHost implements DatabaseAdvice.Host, RemotingA
                 unique.add(running.unique);
             }
         }
-        return new ClusterView(system(), other -> nameAt(other.toString()), unique, downing,
-                () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList());
+        boolean shuttingDown = systems.clustered() != null
+                && CoordinatedShutdown.get(systems.clustered()).getShutdownReason().isPresent();
+        return new ClusterView(members(), new ClusterView.Running(unique,
+                () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, shuttingDown);
     }
 
     private static Object stateOf(Running running) {

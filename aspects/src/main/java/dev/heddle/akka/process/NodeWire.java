@@ -4,131 +4,197 @@ import akka.actor.ActorPath;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
-import akka.remote.WireFormats.SerializedMessage;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.cluster.SimulatedTransport;
+import dev.heddle.akka.cluster.SimulatedTransport.Route;
 import dev.heddle.akka.text.Texts;
-import dev.heddle.akka.timer.EnvironmentTimer;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.EnvironmentTimer;
+import dev.heddle.jvm.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
+import java.net.BindException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The network as one process sees it. */
-final class NodeWire implements SimulatedTransport.Wire {
-    /** The time after which Artery tries again to reach a node that was not listening. */
+/** The network between actor systems, as one process sees it. */
+final class NodeWire {
+
+    /** The time after which Artery tries again to reach a system that was not listening. */
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The time for which Artery keeps messages to an address at which nobody listens. */
+    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final String USER = "/user";
 
-    private final Machine machine;
     private final SimulatedProcess process;
+    private final Node node;
+    private final Port port;
+    private final NodeAddresses addresses;
     private final Texts texts;
     private final Function<Node, NodeWire> peers;
-    /** The messages that arrived while the process was starting. Artery would buffer them at their senders. */
-    private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
     private final InboundLanes lanes;
-    private SimulatedTransport transport;
-    private boolean listening;
+    private final Map<Address, SystemWire> systems = new LinkedHashMap<>();
 
     /** @param peers returns the wire of a node's running process, or null */
-    NodeWire(Machine machine, SimulatedProcess process, Texts texts, Function<Node, NodeWire> peers) {
-        this.machine = machine;
+    NodeWire(SimulatedProcess process, NodeAddresses addresses, Texts texts, Function<Node, NodeWire> peers) {
         this.process = process;
+        this.addresses = addresses;
         this.texts = texts;
         this.peers = peers;
+        node = process.node();
+        port = process.jvm().port();
         lanes = new InboundLanes(process);
     }
 
-    /** Creates the transport. Called while the actor system starts. */
-    SimulatedTransport connect(Object system, Object provider) {
-        transport = new SimulatedTransport((ExtendedActorSystem) system, (RemoteActorRefProvider) provider, this);
-        return transport;
-    }
-
-    /** Returns the transport, or null before the actor system starts. */
-    SimulatedTransport transport() {
-        return transport;
-    }
-
-    /** Called when the actor system has started. Early messages wait for Artery's next handshake. */
-    void systemStarted() {
-        listening = early.isEmpty();
-        if (!listening) {
-            long due = process.jvm().port().nowNanos() + HANDSHAKE_NANOS;
-            process.jvm().port().arm(new EnvironmentTimer(
-                    machine.node, "handshake", due, () -> process.run(machine.node.endpoint(), this::listen)));
-        }
-    }
-
-    /** Passes on the early messages, and all later ones as they arrive. */
-    void listen() {
-        while (!early.isEmpty()) {
-            early.remove(0).accept(transport);
-        }
-        listening = true;
-    }
-
-    @Override
-    public Address address() {
-        return machine.addresses.of(machine.node);
-    }
-
-    @Override
-    public SimulatedTransport at(Address other) {
-        NodeWire peer = peer(other);
-        return peer == null ? null : peer.transport;
-    }
-
-    private NodeWire peer(Address address) {
-        Node node = machine.addresses.at(address);
-        return node == null ? null : peers.apply(node);
-    }
-
-    @Override
-    public void send(ActorPath to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives) {
-        NodeWire receiver = peer(to.address());
-        if (receiver != null) {
-            Endpoint lane = lossless ? null : receiver.laneOf(to);
-            Message sent = new RemoteMessage(machine.node.endpoint(), receiver.machine.node.endpoint(),
-                    new RemoteMessage.Content(message, texts, lossless),
-                    arrived -> receiver.receive(arrives, lane, arrived));
-            if (lane != null) {
-                receiver.lanes.expect(sent);
+    /** Returns the transport of an actor system that is starting. */
+    Object connect(ExtendedActorSystem system, Object provider) {
+        RemotingSettings settings = new RemotingSettings(system.settings().config());
+        Address address = settings.address(system.name());
+        if (systems.containsKey(address) && systems.get(address).transport != null) {
+            if (!systems.get(address).transport.system().whenTerminated().isCompleted()) {
+                throw new IllegalStateException("cannot bind to " + address, new BindException());
             }
-            process.jvm().port().send(sent);
+            systems.remove(address);
         }
+        SystemWire wire = at(address);
+        wire.seeds = settings.seedNodes();
+        wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
+        return wire.transport;
+    }
+
+    private SystemWire at(Address address) {
+        return systems.computeIfAbsent(address, SystemWire::new);
+    }
+
+    /** Returns the transport of the actor system with a provider, or null if it has none. */
+    Object transport(Object provider) {
+        for (SystemWire wire : systems.values()) {
+            if (wire.transport != null && wire.transport.provider() == provider) {
+                return wire.transport;
+            }
+        }
+        return null;
+    }
+
+    /** Called when an actor system has started. Early messages wait for Artery's next handshake. */
+    void systemStarted(Address address) {
+        SystemWire wire = systems.get(address);
+        if (wire != null && wire.early.isEmpty()) {
+            wire.listen();
+        } else if (wire != null) {
+            port.arm(new EnvironmentTimer(node, "handshake", port.nowNanos() + HANDSHAKE_NANOS,
+                    () -> process.run(node.endpoint(), wire::listen)));
+        }
+    }
+
+    /** Called when the main method has returned. Passes on the early messages. */
+    void listen() {
+        List.copyOf(systems.values()).stream().filter(wire -> wire.transport != null).forEach(SystemWire::listen);
     }
 
     /** Returns the endpoint of the actor at a path below {@code /user}, or null for any other path. */
     private Endpoint laneOf(ActorPath recipient) {
         String path = recipient.toStringWithoutAddress();
         return (path + "/").startsWith(USER + "/")
-                ? process.jvm().port().endpoint(machine.node, machine.node.name() + path.substring(USER.length()))
+                ? port.endpoint(node, node.name() + path.substring(USER.length()))
                 : null;
     }
 
-    private void receive(Consumer<SimulatedTransport> arrives, Endpoint lane, Message arrived) {
-        if (listening) {
-            lanes.arrive(lane, arrived, () -> arrives.accept(transport));
-        } else {
-            early.add(arrives);
+    /** The connections of one actor system. */
+    private final class SystemWire implements SimulatedTransport.Wire {
+
+        private final Address address;
+        /** The messages that arrived while the system was starting. Artery would keep them at their senders. */
+        private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
+        private List<Address> seeds;
+        private SimulatedTransport transport;
+        private boolean listening;
+
+        SystemWire(Address address) {
+            this.address = address;
         }
-    }
 
-    @Override
-    public Map<String, SerializedMessage> durableData(String store) {
-        return machine.durableData.computeIfAbsent(store, name -> new TreeMap<>());
-    }
+        void listen() {
+            while (!early.isEmpty()) {
+                early.remove(0).accept(transport);
+            }
+            listening = true;
+        }
 
-    @Override
-    public void failed(Throwable cause) {
-        process.jvm().port().failed(new Failure(machine.node.index(), machine.node.name(), cause));
+        @Override
+        public Address address() {
+            return address;
+        }
+
+        private NodeWire peer(Address other) {
+            return addresses.at(other) == null ? null : peers.apply(addresses.at(other));
+        }
+
+        @Override
+        public SimulatedTransport at(Address other) {
+            NodeWire peer = peer(other);
+            return peer == null ? null : peer.at(other).transport;
+        }
+
+        @Override
+        public void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives) {
+            NodeWire receiver = peer(to.address());
+            if (receiver != null) {
+                Endpoint lane = route == Route.ORDINARY ? receiver.laneOf(to) : null;
+                Endpoint from =
+                        route == Route.CONTROL ? port.endpoint(node, node.name() + "/control") : node.endpoint();
+                Message sent = new RemoteMessage(from, receiver.node.endpoint(),
+                        new RemoteMessage.Content(message, texts, route != Route.ORDINARY),
+                        arrived -> receiver.at(to.address()).receive(arrives, lane, arrived));
+                if (lane != null) {
+                    receiver.lanes.expect(sent);
+                }
+                port.send(sent);
+            } else if (addresses.at(to.address()) == null) {
+                keep(to.address(), () -> send(to, message, route, arrives));
+            }
+        }
+
+        /** Keeps a message to an address that no node has yet. A cluster may have fewer nodes than seeds. */
+        private void keep(Address unknown, Runnable send) {
+            long deadline = port.nowNanos() + GIVE_UP_NANOS;
+            addresses.whenClaimed(unknown, () -> {
+                if (process.isAlive() && port.nowNanos() <= deadline) {
+                    send.run();
+                }
+            });
+            if (!seeds.contains(unknown)) {
+                process.expectPeer("sent a message to " + unknown + ", but no node has that address",
+                        () -> addresses.at(unknown) != null
+                                || process.jvm().tcp().wasBound((Integer) unknown.port().get()));
+            }
+        }
+
+        private void receive(Consumer<SimulatedTransport> arrives, Endpoint lane, Message arrived) {
+            if (listening) {
+                lanes.arrive(lane, arrived, () -> arrives.accept(transport));
+            } else {
+                early.add(arrives);
+            }
+        }
+
+        @Override
+        public void later(Runnable code) {
+            port.ready(new NamedTask(node.endpoint(), "outbound", true, true),
+                    () -> process.run(node.endpoint(), code));
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            port.failed(new Failure(node.index(), node.name(), cause));
+        }
     }
 }

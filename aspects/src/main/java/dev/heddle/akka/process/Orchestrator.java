@@ -1,11 +1,12 @@
 package dev.heddle.akka.process;
 
+import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
 import akka.actor.CoordinatedShutdown;
-import akka.cluster.Cluster;
-import dev.heddle.akka.timer.EnvironmentTimer;
+import dev.heddle.akka.cluster.MemberList;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.EnvironmentTimer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -31,10 +32,12 @@ final class Orchestrator {
     /** Asks a node to leave the cluster and to end, as the signal {@code SIGTERM} does. */
     void shutDown(NodeHost node) {
         later(node.machine.node, "SIGTERM", 0, () -> {
-            if (node.system() == null) {
+            node.isSignaled = true;
+            if (node.systems.running().isEmpty()) {
                 restart(node.machine.node);
-            } else {
-                run(node, () -> CoordinatedShutdown.get(node.system()).run(CoordinatedShutdown.jvmExitReason()));
+            }
+            for (ActorSystemImpl system : node.systems.running()) {
+                run(node, () -> CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason()));
             }
         });
     }
@@ -70,21 +73,36 @@ final class Orchestrator {
 
     private void discover(NodeHost node, long seconds) {
         later(node.machine.node, "discovery", seconds, () -> {
-            if (!node.isMember()) {
+            if (node.members().isEmpty()) {
                 List<NodeHost> reached =
                         nodes.stream().filter(other -> other != null && reaches(node, other)).toList();
-                List<Address> members = reached.stream().filter(NodeHost::isMember)
-                        .map(member -> member.wire.address()).toList();
+                List<Address> members = reached.stream()
+                        .filter(other -> isInSameCluster(node, other) && !other.members().isEmpty())
+                        .map(Orchestrator::address).toList();
                 if (!members.isEmpty()) {
-                    run(node, () -> Cluster.get(node.system()).joinSeedNodes(members));
+                    run(node, () -> MemberList.join(node.systems.clustered(), members));
                     discover(node, JOIN_SECONDS);
                     return;
-                } else if (node == nodes.get(0) && reached.size() == deployed() - 1) {
-                    run(node, () -> Cluster.get(node.system()).join(node.wire.address()));
+                } else if (reached.size() == deployed() - 1 && isFirst(node)) {
+                    run(node, () -> MemberList.join(node.systems.clustered(), List.of(address(node))));
                 }
                 discover(node);
             }
         });
+    }
+
+    /** Returns true if none of the nodes before this one belongs to its cluster, or may still turn out to. */
+    private boolean isFirst(NodeHost node) {
+        return nodes.subList(0, node.machine.node.index()).stream().noneMatch(
+                other -> other == null || other.system() == null && other.isStarting() || isInSameCluster(node, other));
+    }
+
+    private static boolean isInSameCluster(NodeHost node, NodeHost other) {
+        return other.systems.clustered() != null && address(node).system().equals(address(other).system());
+    }
+
+    private static Address address(NodeHost node) {
+        return node.systems.clustered().provider().getDefaultAddress();
     }
 
     /** Returns the number of nodes that are not reserved. */

@@ -7,7 +7,6 @@ import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.harness.schedule.ApplicationCode;
-import dev.heddle.jvm.SimulatedJvm;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,11 +15,8 @@ public final class ProcessAdvice {
     private ProcessAdvice() {}
 
     /** Returns the configuration for a new actor system, with the node's address. */
-    public static Config config(Config applicationConfig, String name) {
-        NodeHost host = NodeHost.running();
-        return host == null
-                ? applicationConfig
-                : SimulatedJvm.withoutEffect(() -> host.machine.config(applicationConfig, name));
+    public static Config config(ClassLoader loader, Config given, String name) {
+        return NodeHost.running() == null ? given : NodeHost.running().systems.configure(loader, given, name);
     }
 
     /** Called after an actor system has started. */
@@ -39,14 +35,9 @@ public final class ProcessAdvice {
         }
     }
 
-    /** Returns the binding of a simulated HTTP server, or null. */
-    public static Object bindsHttp(Object http, Object handler, int port) {
-        return NodeHost.running() == null ? null : NodeHost.running().reception.http().bind(http, handler, port);
-    }
-
     /** Returns the configuration cache of the running node, or null. */
     public static ConfigResults configResults() {
-        return NodeHost.running() == null ? null : NodeHost.running().machine.configResults();
+        return NodeHost.running() == null ? null : NodeHost.running().systems.configResults();
     }
 
     /** Called after a typed actor was started with {@code systemActorOf}, by Akka or by the application. */

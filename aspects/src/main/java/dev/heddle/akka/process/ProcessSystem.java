@@ -1,14 +1,12 @@
 package dev.heddle.akka.process;
 
-import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
-import akka.actor.Nobody$;
-import akka.remote.RemoteActorRefProvider;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.scenario.DefinedScenario;
 import dev.heddle.akka.scenario.ScenarioSystem;
-import dev.heddle.akka.timer.EnvironmentTimer;
+import dev.heddle.akka.service.ServiceCalls;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.Endpoint;
@@ -17,11 +15,15 @@ import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.NodeProcess;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.EnvironmentTimer;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;
+import scala.concurrent.ExecutionContext;
 
-/** A cluster under test. Each node is a process that runs the application's start-up code. */
+import akka.actor.Nobody$;
+
+/** A system under test in which each node is a process that runs the application's start-up code. */
 public final class ProcessSystem extends ScenarioSystem {
     /**
      * The longest time that a JVM needs to reach the main method. Each start draws its own time, so that the periodic
@@ -35,32 +37,45 @@ public final class ProcessSystem extends ScenarioSystem {
     private final List<NodeHost> hosts = new ArrayList<>();
     private final Orchestrator orchestrator;
     private final NodeHost.Environment environment = new ClusterEnvironment();
+    private NodeAddresses addresses;
 
     public ProcessSystem(DefinedScenario scenario, World world) {
         super(scenario, world);
         if (!world.simulated() || world.udp()) {
-            throw HookError.wrong("the scenario", "is a cluster, which needs simulated time and the"
+            throw HookError.wrong("the scenario", "has processes, which need simulated time and the"
                     + " fifo network; remove --timing and --network");
         }
-        if (scenario.loader().getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
+        if (!definition.runsMain()
+                && scenario.loader().getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
             throw HookError.wrong("the scenario", "is a cluster, but the class path has no akka.cluster.Cluster;"
                     + " add the module cluster-typed, with its dependencies");
         }
         orchestrator = new Orchestrator(world, hosts);
-        NodeAddresses addresses = new NodeAddresses(world.nodes());
         for (Node node : world.nodes()) {
-            machines.add(new Machine(node, addresses, scenario.config()));
+            machines.add(new Machine(node, scenario.config()));
             hosts.add(null);
         }
+        addresses = newAddresses();
         observe(StaticCounters::reset);
     }
 
+    private NodeAddresses newAddresses() {
+        return new NodeAddresses(world.nodes(), definition.hasIdenticalNodes(), jvm.tcp());
+    }
+
     @Override
-    public void start(Node node) {
+    protected void startNode(Node node) {
         long seed = world.port().random().nextLong();
         SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
         NodeHost host = new NodeHost(machines.get(node.index()), process, environment);
-        MainThread main = new MainThread(host, definition.application(), () -> orchestrator.restart(node));
+        process.runsOnOwnMachine(host.machine.files, definition.environment(node.name()));
+        MainThread main = new MainThread(host, number -> {
+            definition.properties(node.name()).forEach(System::setProperty);
+            if (definition.runsMain()) {
+                host.reception.open(null);
+            }
+            return definition.application().apply(number);
+        }, () -> orchestrator.restart(node));
         hosts.set(node.index(), host);
         node.handle((NodeProcess) () -> orchestrator.shutDown(host));
         process.onExit((status, orderly) -> {
@@ -77,22 +92,27 @@ public final class ProcessSystem extends ScenarioSystem {
     }
 
     @Override
-    public void stop(Node node) {
-        hosts.set(node.index(), null).database().crashed(node);
+    protected void stopNode(Node node) {
+        NodeHost host = hosts.set(node.index(), null);
+        // There is no host if a service has failed to start.
+        if (host != null) {
+            host.database().crashed(node);
+        }
     }
 
     @Override
     protected Message message(Endpoint client, Node node, String text, int operation) {
         // Parse the text now, so that an invalid command is refused even if the node is down.
         contents(text, Nobody$.MODULE$);
-        return new CommandMessage(client, node.endpoint(), text,
-                arrived -> hosts.get(node.index()).reception.accept(arrived, ref -> contents(text, ref)));
+        String path = receiver(text);
+        return new CommandMessage(client, node.endpoint(), text, arrived -> hosts.get(node.index()).reception
+                .accept(new Reception.Command(arrived, path, ref -> contents(text, ref), world.nowNanos())));
     }
 
     @Override
     public NodeView view(Node node) {
         NodeHost host = hosts.get(node.index());
-        return host == null || host.system() == null ? null : host.view();
+        return host == null || host.system() == null && host.isStarting() ? null : host.view();
     }
 
     @Override
@@ -102,22 +122,22 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     public boolean terminated(Node node) {
-        ActorSystem system = hosts.get(node.index()).system();
-        return system != null && system.whenTerminated().isCompleted();
+        return hosts.get(node.index()).hasEnded();
     }
 
     @Override
     public void reset() {
-        definition.resetStandIns();
+        services.reset();
+        addresses = newAddresses();
         database.clear();
-        machines.forEach(machine -> machine.durableData.clear());
+        machines.forEach(Machine::reset);
         jvm.reset(newStatics(world::seed, false));
         StaticCounters.reset();
     }
 
-    /** Resets the simulated JVM. The nodes hold no other resources. */
     @Override
     public void close() {
+        machines.forEach(Machine::reset);
         jvm.reset(newStatics(world::seed, false));
     }
 
@@ -138,15 +158,26 @@ public final class ProcessSystem extends ScenarioSystem {
         }
 
         @Override
-        public void systemStarted(NodeHost host) {
-            ActorSystemImpl system = host.system();
-            system.registerOnTermination(() -> orchestrator.restart(host.machine.node));
-            host.reception.connect(
-                    new ClientRefs(host, system.provider(), world::client), (RemoteActorRefProvider) system.provider());
-            if (definition.commandsGoToGuardian()) {
-                host.reception.open(system.guardian(), false);
-            }
-            if (host.machine.seedNodes().isEmpty()) {
+        public ServiceCalls services() {
+            return services;
+        }
+
+        @Override
+        public NodeAddresses addresses() {
+            return addresses;
+        }
+
+        @Override
+        public void systemStarted(NodeHost host, ActorSystemImpl system) {
+            system.whenTerminated().onComplete(result -> {
+                if (host.hasEnded()) {
+                    orchestrator.restart(host.machine.node);
+                }
+                return null;
+            }, ExecutionContext.fromExecutor(Runnable::run));
+            host.reception.connect(new ClientRefs(host, system.provider(), world::client));
+            if (system == host.systems.clustered()
+                    && new RemotingSettings(system.settings().config()).seedNodes().isEmpty()) {
                 orchestrator.discover(host);
             }
         }

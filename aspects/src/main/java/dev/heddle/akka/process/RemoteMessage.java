@@ -38,6 +38,11 @@ final class RemoteMessage extends Message {
     }
 
     @Override
+    protected boolean isRetransmitted() {
+        return true;
+    }
+
+    @Override
     protected String describe() {
         return state == null ? kind() : content.texts.text(state);
     }

@@ -2,9 +2,12 @@ package dev.heddle.akka.runtime;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.impl.ConfigImpl;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticCalls;
+import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -13,14 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A replacement for the cache of Typesafe Config, which holds one configuration for the whole JVM. This cache is keyed
- * by the system properties, because each process may have its own. A cache is needed because parsing Akka's defaults
- * takes longer than an execution.
+ * by the system properties and the environment, which differ between processes.
+ * A cache is needed because parsing Akka's defaults takes longer than an execution.
  */
 public final class ConfigCache {
     private static final int MAX_ENTRIES = 200;
     private static final Map<Key, Config> KNOWN = new ConcurrentHashMap<>();
 
-    private record Key(ClassLoader loader, String name, Map<Object, Object> properties) {}
+    private record Key(ClassLoader loader, String name, Map<Object, Object> properties, Object environment) {}
 
     private ConfigCache() {}
 
@@ -36,11 +39,26 @@ public final class ConfigCache {
         });
     }
 
+    /**
+     * Returns the environment variables of the calling thread's process.
+     *
+     * @param overrides true for the variables that begin with {@code CONFIG_FORCE_}, as the settings that they name
+     */
+    public static ConfigObject environment(boolean overrides) {
+        String loader = overrides ? "loadEnvVariablesOverrides" : "loadEnvVariables";
+        return get(null, loader, () -> {
+            Method load = ConfigImpl.class.getDeclaredMethod(loader);
+            load.setAccessible(true);
+            return ((ConfigObject) load.invoke(null)).toConfig();
+        }).root();
+    }
+
     /** Returns a configuration for the current system properties, and computes it on first use. */
     public static Config get(ClassLoader loader, String name, Callable<Config> compute) {
         Properties properties = StaticCalls.systemProperties();
+        Map<String, String> environment = System.getenv();
         return SimulatedJvm.withoutEffect(() -> {
-            Key key = new Key(loader, name, new HashMap<>(properties));
+            Key key = new Key(loader, name, new HashMap<>(properties), environment);
             Config known = KNOWN.get(key);
             if (known == null) {
                 known = computed(compute);

@@ -2,6 +2,7 @@ package dev.heddle.akka.scenario;
 
 import akka.actor.ActorRef;
 import dev.heddle.akka.internal.Hooks;
+import dev.heddle.akka.service.ServiceCalls;
 import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.world.Endpoint;
@@ -20,6 +21,7 @@ public abstract class ScenarioSystem implements TargetSystem {
     protected final Commands commands;
     protected final World world;
     protected final SimulatedJvm jvm;
+    protected final ServiceCalls services;
     private final StaticState defined;
 
     protected ScenarioSystem(DefinedScenario scenario, World world) {
@@ -28,12 +30,30 @@ public abstract class ScenarioSystem implements TargetSystem {
         defined = scenario.statics();
         commands = definition.commands();
         jvm = new SimulatedJvm(world, scenario.loader(), defined.restarted(world::seed, false));
+        services = new ServiceCalls(jvm);
     }
 
     /** Returns the static state of a JVM that has just started; see {@link StaticState#restarted}. */
     protected final StaticState newStatics(LongSupplier seed, boolean byAllNodes) {
         return defined.restarted(seed, byAllNodes);
     }
+
+    @Override
+    public final void start(Node node) {
+        observe(() -> definition.services().forEach(services::start));
+        startNode(node);
+    }
+
+    protected abstract void startNode(Node node);
+
+    @Override
+    public final void stop(Node node) {
+        stopNode(node);
+        jvm.tcp().crashed(node);
+        services.crashed(node);
+    }
+
+    protected abstract void stopNode(Node node);
 
     @Override
     public final void abandon(Node node) {
@@ -81,6 +101,11 @@ public abstract class ScenarioSystem implements TargetSystem {
     /** Returns the contents of the message for a command's text. */
     protected final Object contents(String text, ActorRef client) {
         return Hooks.required("Commands.message(\"" + text + "\")", () -> commands.message(text, client));
+    }
+
+    /** Returns the path of the actor that gets a command, see {@link Commands#receiver}. */
+    protected final String receiver(String text) {
+        return Hooks.required("Commands.receiver(\"" + text + "\")", () -> commands.receiver(text));
     }
 
     /** Returns the text of an answer to a client. */

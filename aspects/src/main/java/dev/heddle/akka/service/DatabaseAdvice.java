@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.persistence.Plugins;
+import dev.heddle.akka.persistence.Queries;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
@@ -14,6 +15,8 @@ public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
     public interface Host {
         DatabaseCalls database();
+
+        ServiceCalls services();
     }
 
     private DatabaseAdvice() {}
@@ -25,11 +28,26 @@ public final class DatabaseAdvice {
                 : null;
     }
 
-    /** Returns the simulated store for durable states, or null if the registry is for another kind of plugin. */
-    public static Object stateStore(Object registry) {
+    /**
+     * Returns the simulated provider of a read journal or of a store for durable states.
+     *
+     * @param registry the extension that asks for the provider
+     * @param name the path of the plugin's configuration
+     */
+    public static Object provider(Object registry, String name, Config overrides) {
         return ActorHost.current() instanceof Host host
-                ? Plugins.createStateStore(host.database(), registry, ActorHost.current().system())
+                ? Plugins.createProvider(host.database(), registry, name, overrides)
                 : null;
+    }
+
+    /** Returns the simulated journal behind a read journal of the application, or null if that is a real one. */
+    public static Queries queries(Object readJournal) {
+        return ActorHost.current() instanceof Host host ? host.database().readJournals().get(readJournal) : null;
+    }
+
+    /** Returns the connection that a node gets in place of a new connection to H2. */
+    public static java.sql.Connection connected(java.sql.Connection real) {
+        return ActorHost.current() instanceof Host host ? host.services().connected(real) : real;
     }
 
     public static Object lease(Object settings) {

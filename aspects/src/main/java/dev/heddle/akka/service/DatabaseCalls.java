@@ -4,12 +4,18 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.persistence.DatabaseAccess;
+import dev.heddle.akka.persistence.Queries;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.EnvironmentTimer;
+import dev.heddle.jvm.SimulatedProcess;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The requests of persistent actors to the simulated database. */
@@ -20,6 +26,7 @@ public final class DatabaseCalls implements DatabaseAccess {
     private final ActorHost host;
     private final Port port;
     private final Database database;
+    private final Map<Object, Queries> readJournals = new IdentityHashMap<>();
     /** The changes that are on their way to the database. */
     private final List<Write> pending = new ArrayList<>();
 
@@ -86,6 +93,24 @@ public final class DatabaseCalls implements DatabaseAccess {
     public void completeWrites() {
         Endpoint actor = Activity.owner();
         List.copyOf(pending).stream().filter(write -> write.actor() == actor).forEach(this::complete);
+    }
+
+    @Override
+    public void afterNextEvent(Duration interval, Runnable poll) {
+        Endpoint actor = Activity.owner();
+        SimulatedProcess process = host.process(actor.node());
+        long period = Math.max(1, interval.toNanos());
+        database.onNextEvent(() -> {
+            if (process.isAlive()) {
+                port.arm(new EnvironmentTimer(actor.node(), "journal-poll", (nowNanos() / period + 1) * period,
+                        () -> process.run(actor, poll)));
+            }
+        });
+    }
+
+    @Override
+    public Map<Object, Queries> readJournals() {
+        return readJournals;
     }
 
     /** Removes the changes that a crashed node has not stored. */

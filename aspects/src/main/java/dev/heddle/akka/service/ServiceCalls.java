@@ -2,92 +2,88 @@ package dev.heddle.akka.service;
 
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.api.StandIn;
-import dev.heddle.harness.disk.PowerLoss;
-import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.akka.internal.Hooks;
+import dev.heddle.api.Service;
+import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.world.Endpoint;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import dev.heddle.harness.world.Node;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.net.Connection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import scala.concurrent.Future;
-import scala.concurrent.Promise;
-import scala.concurrent.Promise$;
 
-/** The calls of actors to stand-ins for external services. Their answers are events. */
-public final class ServiceCalls {
-    private final ActorHost host;
-    /** The stand-ins that have a proxy, including stand-ins created outside the scenario method. */
-    private final Set<StandIn<?>> used = new LinkedHashSet<>();
+/** The network between the nodes and the simulated services of a scenario. */
+public final class ServiceCalls implements ServiceContext {
 
-    public ServiceCalls(ActorHost host) {
-        this.host = host;
+    private final SimulatedJvm jvm;
+    /** The services that have started in this execution. */
+    private final List<Service<?>> started = new ArrayList<>();
+    private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
+    private boolean sharesH2;
+
+    public ServiceCalls(SimulatedJvm jvm) {
+        this.jvm = jvm;
     }
 
-    /** Returns a service whose answers arrive as events. */
-    public <T> T proxy(StandIn<T> service) {
-        used.add(service);
-        InvocationHandler handler = (proxy, method, arguments) -> call(service, method, arguments);
-        return service.type().cast(Proxy.newProxyInstance(
-                service.type().getClassLoader(), new Class<?>[] {service.type()}, handler));
+    /** Starts a service, unless it has started in this execution. */
+    public void start(Service<?> service) {
+        if (!started.contains(service)) {
+            started.add(service);
+            Hooks.call("the start of the service " + service, () -> {
+                service.start(this);
+                return null;
+            });
+        }
     }
 
-    private Object call(StandIn<?> service, Method method, Object[] arguments) throws Throwable {
+    @Override
+    public CompletionStage<Void> transmit(String text) {
+        CompletableFuture<Void> arrived = new CompletableFuture<>();
         Endpoint caller = Activity.owner();
-        if (caller != null && !caller.node().up()) {
-            // The code of a crashed node is being unwound, and must have no effect.
-            throw new PowerLoss();
+        if (caller == null) {
+            arrived.complete(null);
+        } else {
+            jvm.port().submit(new ServiceExchange(ActorHost.current().process(caller.node()), caller, text,
+                    () -> arrived.complete(null), arrived::completeExceptionally));
         }
-        Object result;
-        try {
-            method.setAccessible(true);
-            result = method.invoke(service.instance(), arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
-        if (caller == null || !(result instanceof CompletionStage<?> || result instanceof Future<?>)) {
-            return result;
-        }
-        String text = service.type().getSimpleName() + "." + method.getName() + Stream.ofNullable(arguments)
-                .flatMap(Stream::of).map(ObjectText::of).collect(Collectors.joining(", ", "(", ")"));
-        return result instanceof CompletionStage<?> stage
-                ? later(stage, caller, text)
-                : later((Future<?>) result, caller, text);
+        return arrived;
     }
 
-    private <V> CompletionStage<V> later(CompletionStage<V> result, Endpoint caller, String text) {
-        CompletableFuture<V> answer = new CompletableFuture<>();
-        answer(caller, text, () -> result.whenComplete((value, failure) -> {
-            if (failure == null) {
-                answer.complete(value);
-            } else {
-                answer.completeExceptionally(failure);
-            }
-        }), answer::completeExceptionally);
-        return answer;
+    @Override
+    public void listen(String host, int port, Consumer<Connection> accepts) {
+        jvm.tcp().listen(host, port, accepts);
     }
 
-    private <V> Future<V> later(Future<V> result, Endpoint caller, String text) {
-        Promise<V> answer = Promise$.MODULE$.apply();
-        answer(caller, text, () -> answer.completeWith(result), answer::failure);
-        return answer.future();
+    @Override
+    public void onCrash(Runnable cleanup) {
+        cleanups.computeIfAbsent(Activity.owner().node(), node -> new ArrayList<>()).add(cleanup);
     }
 
-    private void answer(Endpoint caller, String text, Runnable arrives, Consumer<Throwable> fails) {
-        host.jvm().port().submit(
-                new ServiceExchange(host.process(caller.node()), caller, "callback of " + text, arrives, fails));
+    /** Makes H2's databases in memory one service of all nodes. */
+    public void shareH2() {
+        sharesH2 = true;
+        jvm.shareStatics("org.h2.");
     }
 
-    /** Forgets the state of the services after an execution. */
+    /** Returns the connection that a node gets in place of a new connection to H2. */
+    java.sql.Connection connected(java.sql.Connection real) {
+        return sharesH2 && Activity.owner() != null ? RemoteJdbc.of(real, this) : real;
+    }
+
+    /** Called after a node has crashed. */
+    public void crashed(Node node) {
+        jvm.runObserving(() -> cleanups.getOrDefault(node, List.of()).forEach(Runnable::run));
+        cleanups.remove(node);
+    }
+
+    /** Forgets the last execution. */
     public void reset() {
-        used.forEach(StandIn::reset);
-        used.clear();
+        started.clear();
+        cleanups.clear();
     }
 }

@@ -7,7 +7,6 @@ import akka.actor.Props;
 import akka.dispatch.Envelope;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.internal.Hooks;
-import dev.heddle.akka.service.ServiceCalls;
 import dev.heddle.api.Definition;
 import dev.heddle.api.NodeContext;
 import dev.heddle.api.StandIn;
@@ -34,7 +33,7 @@ final class ActorNode implements NodeContext {
     private final NodeActor factory;
 
     /** @param all the nodes by name */
-    record Surroundings(World world, ServiceCalls services, Map<String, NodeRef> all) {}
+    record Surroundings(World world, Map<String, NodeRef> all) {}
 
     ActorNode(SharedHost host, Definition definition, Node node, Surroundings surroundings) {
         this.host = host;
@@ -124,7 +123,8 @@ final class ActorNode implements NodeContext {
 
     @Override
     public <T> T use(StandIn<T> service) {
-        return surroundings.services.proxy(service);
+        host.services().start(service);
+        return service.client();
     }
 
     @Override

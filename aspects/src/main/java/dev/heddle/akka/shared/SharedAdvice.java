@@ -25,6 +25,11 @@ public final class SharedAdvice {
 
     private SharedAdvice() {}
 
+    /** Returns true if the calling thread runs code of an actor system that several nodes share. */
+    public static boolean isShared() {
+        return ActorHost.current() instanceof SharedHost;
+    }
+
     /** Returns the host whose code is running, or null if the nodes do not share an actor system. */
     private static SharedHost host() {
         return ActorHost.current() instanceof SharedHost host ? host : null;

@@ -20,6 +20,7 @@ import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.scenario.ScenarioSystem;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
+import dev.heddle.akka.service.ServiceCalls;
 import dev.heddle.api.Commands;
 import dev.heddle.api.Definition;
 import dev.heddle.harness.schedule.Event;
@@ -47,6 +48,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
 
     final PendingAsks asks = new PendingAsks();
     private final Commands commands;
+    private final ServiceCalls services;
     private final DatabaseCalls database = new DatabaseCalls(this, new Database());
     private final Map<String, NodeSlot> byName = new HashMap<>();
     private final List<NodeSlot> slots = new ArrayList<>();
@@ -59,8 +61,9 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
 
     private record Adopted(NodeSlot creator, InternalActorRef actor) {}
 
-    SharedHost(SimulatedJvm jvm, Definition definition, List<Node> nodes) {
+    SharedHost(SimulatedJvm jvm, Definition definition, List<Node> nodes, ServiceCalls services) {
         super(jvm, definition.messageText(), definition.corruptions());
+        this.services = services;
         commands = definition.commands();
         for (Node node : nodes) {
             slots.add(new NodeSlot(node));
@@ -90,6 +93,11 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     @Override
     public DatabaseCalls database() {
         return database;
+    }
+
+    @Override
+    public ServiceCalls services() {
+        return services;
     }
 
     @Override

@@ -17,7 +17,6 @@ import dev.heddle.akka.persistence.PersistentActors;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.scenario.DefinedScenario;
 import dev.heddle.akka.scenario.ScenarioSystem;
-import dev.heddle.akka.service.ServiceCalls;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.ObjectText;
@@ -41,7 +40,6 @@ public final class SharedSystem extends ScenarioSystem {
     private final Map<String, ActorPath> clients = new HashMap<>();
     private final List<ActorNode> nodes = new ArrayList<>();
     private SharedHost host;
-    private ServiceCalls services;
     /** The static state of the current execution. */
     private StaticState statics;
     private Runnable resetCounters;
@@ -55,8 +53,7 @@ public final class SharedSystem extends ScenarioSystem {
     }
 
     private void open() {
-        host = new SharedHost(jvm, definition, world.nodes());
-        services = new ServiceCalls(host);
+        host = new SharedHost(jvm, definition, world.nodes(), services);
         clients.clear();
         nodes.clear();
         jvm.reset(newStatics(() -> 0, false));
@@ -64,7 +61,7 @@ public final class SharedSystem extends ScenarioSystem {
             StaticCounters.reset();
             host.started(newSystem());
             jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
-            ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, services, new HashMap<>());
+            ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, new HashMap<>());
             world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
             resetCounters = StaticCounters.snapshot();
             return null;
@@ -88,12 +85,12 @@ public final class SharedSystem extends ScenarioSystem {
     }
 
     @Override
-    public void start(Node node) {
+    protected void startNode(Node node) {
         nodes.get(node.index()).start(jvm.start(node, statics));
     }
 
     @Override
-    public void stop(Node node) {
+    protected void stopNode(Node node) {
         host.crashed(host.slot(node));
     }
 
@@ -108,7 +105,7 @@ public final class SharedSystem extends ScenarioSystem {
     }
 
     private Receiver receiver(Node node, String text) {
-        String path = Hooks.required("Commands.receiver(\"" + text + "\")", () -> commands.receiver(text));
+        String path = receiver(text);
         return path.isEmpty()
                 ? host.slot(node)
                 : host.slot(node).receiver(world.port().endpoint(node, node.name() + "/" + path), path);
@@ -143,7 +140,6 @@ public final class SharedSystem extends ScenarioSystem {
 
     @Override
     public void reset() {
-        definition.resetStandIns();
         services.reset();
         if (!host.reset()) {
             open();

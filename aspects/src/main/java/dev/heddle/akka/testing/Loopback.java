@@ -6,9 +6,9 @@ import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.RemoteTransportException;
-import akka.remote.WireFormats.SerializedMessage;
-import com.typesafe.config.Config;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.cluster.SimulatedTransport;
+import dev.heddle.akka.cluster.SimulatedTransport.Route;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.NamedTask;
@@ -20,15 +20,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** The connections between the actor systems of one process. They need no sockets, and lose nothing. */
 final class Loopback {
-    /** The first port that is given to a system that asks for any port. */
-    private static final int FIRST_FREE_PORT = 49_152;
 
     /** The time for which Artery keeps messages to an address at which nobody listens. */
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(20);
@@ -38,7 +35,6 @@ final class Loopback {
     private final Port port;
     private final List<Listener> listeners = new ArrayList<>();
     private final List<Early> early = new ArrayList<>();
-    private int nextPort = FIRST_FREE_PORT;
 
     /** A message that was sent before its receiver listened. */
     private record Early(Listener from, Address to, Consumer<SimulatedTransport> arrives, long sentNanos) {}
@@ -80,13 +76,11 @@ final class Loopback {
     }
 
     private Address addressOf(ExtendedActorSystem system) {
-        Config remote = system.settings().config().getConfig("akka").getConfig("remote");
-        boolean artery = remote.getBoolean("artery.enabled");
-        Config own = remote.getConfig(artery ? "artery.canonical" : "classic.netty.tcp");
-        String name = own.getString("hostname");
-        return new Address("akka" + (artery ? "" : ".tcp"), system.name(),
-                name.isEmpty() || name.startsWith("<") ? "127.0.0.1" : name,
-                own.getInt("port") == 0 ? nextPort++ : own.getInt("port"));
+        Address own = new RemotingSettings(system.settings().config()).address(system.name());
+        String host = own.host().get();
+        int number = (Integer) own.port().get();
+        return new Address(own.protocol(), own.system(), host.isEmpty() ? "127.0.0.1" : host,
+                number == 0 ? process.jvm().tcp().freePort() : number);
     }
 
     /** One actor system, with the messages that are on their way to it. */
@@ -96,7 +90,6 @@ final class Loopback {
 
         private final ExtendedActorSystem system;
         private final Map<Address, Deque<Consumer<SimulatedTransport>>> inbound = new HashMap<>();
-        private final Map<String, Map<String, SerializedMessage>> durableData = new HashMap<>();
         private boolean started;
 
         Listener(ExtendedActorSystem system, RemoteActorRefProvider provider) {
@@ -133,7 +126,7 @@ final class Loopback {
         }
 
         @Override
-        public void send(ActorPath to, Object message, boolean lossless, Consumer<SimulatedTransport> arrives) {
+        public void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives) {
             Listener receiver = listenerAt(to.address());
             if (receiver != null) {
                 receiver.receive(address, arrives);
@@ -163,11 +156,6 @@ final class Loopback {
                     }
                 }
             }));
-        }
-
-        @Override
-        public Map<String, SerializedMessage> durableData(String store) {
-            return durableData.computeIfAbsent(store, name -> new TreeMap<>());
         }
 
         /** Logs the error and drops the message, as Artery does. */

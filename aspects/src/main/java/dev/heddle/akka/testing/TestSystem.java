@@ -1,7 +1,6 @@
 package dev.heddle.akka.testing;
 
 import dev.heddle.akka.runtime.StaticCounters;
-import dev.heddle.akka.timer.EnvironmentTimer;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.Quantity;
@@ -16,6 +15,7 @@ import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.EnvironmentTimer;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;

@@ -114,8 +114,8 @@ class OutcomesTest {
         assertSays("the test hangs", verdicts.get("hangs"));
         assertSays("the test hangs", verdicts.get("hangsAndIgnoresInterrupts"));
         assertOutcome(Kind.SKIPPED, verdicts.get("isSkipped"));
-        assertOutcome(Kind.REJECTED, verdicts.get("opensASocket"));
-        assertSays("opened a socket", verdicts.get("opensASocket"));
+        assertOutcome(Kind.REJECTED, verdicts.get("connectsToADatabase"));
+        assertSays("connected to localhost:5432", verdicts.get("connectsToADatabase"));
         assertOutcome(Kind.PASSED, verdicts.get("passes"));
         assertEquals(3, verdicts.get("passes").executions().count());
     }

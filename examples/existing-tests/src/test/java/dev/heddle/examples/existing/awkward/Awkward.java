@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Year;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -57,8 +57,8 @@ class Awkward {
     }
 
     @Test
-    void opensASocket() throws IOException {
-        new ServerSocket(0, 1, InetAddress.getLoopbackAddress()).close();
+    void connectsToADatabase() throws IOException {
+        new Socket(InetAddress.getLoopbackAddress(), 5432).close();
     }
 
     @Test

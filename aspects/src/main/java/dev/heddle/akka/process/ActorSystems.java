@@ -1,0 +1,66 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.Address;
+import com.typesafe.config.Config;
+import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.akka.cluster.MemberList;
+import dev.heddle.jvm.SimulatedJvm;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The actor systems that the application has created in one process. */
+final class ActorSystems {
+
+    private final Machine machine;
+    private final NodeAddresses addresses;
+    private final List<ActorSystemImpl> started = new ArrayList<>();
+    /** The configurations by the names of their systems, in the order of their creation. */
+    private final Map<String, Machine.Configuration> configurations = new LinkedHashMap<>();
+    private ActorSystemImpl clustered;
+
+    ActorSystems(Machine machine, NodeAddresses addresses) {
+        this.machine = machine;
+        this.addresses = addresses;
+    }
+
+    /** Returns the configuration of a new actor system: the application's, with the node's address. */
+    Config configure(ClassLoader loader, Config given, String name) {
+        Machine.Configuration configuration = SimulatedJvm.withoutEffect(() -> machine.configure(given, loader));
+        configurations.put(name, configuration);
+        Address address =
+                configuration.remoting.isEnabled() ? addresses.claim(machine.node, name, configuration.remoting) : null;
+        return SimulatedJvm.withoutEffect(() -> configuration.at(address));
+    }
+
+    /** Called when an actor system has started. */
+    void add(ActorSystemImpl system) {
+        started.add(system);
+        configurations.get(system.name()).keep(system.settings().config());
+        clustered = MemberList.isClustered(system) ? system : clustered;
+    }
+
+    /** Returns the systems that have not terminated, the oldest first. */
+    List<ActorSystemImpl> running() {
+        return started.stream().filter(system -> !system.whenTerminated().isCompleted()).toList();
+    }
+
+    /** Returns the latest system that has Akka Cluster, or null. */
+    ActorSystemImpl clustered() {
+        return clustered;
+    }
+
+    /** Returns the cache for the configuration of the cluster, or null during the node's first start. */
+    ConfigResults configResults() {
+        return clustered == null ? null : configurations.get(clustered.name()).results();
+    }
+
+    /** Returns the text before the names of a system's actors. It is empty for the first system of the process. */
+    String prefix(String systemName) {
+        return configurations.size() < 2 || configurations.keySet().iterator().next().equals(systemName)
+                ? ""
+                : systemName + ":";
+    }
+}

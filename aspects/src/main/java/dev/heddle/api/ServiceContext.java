@@ -1,0 +1,28 @@
+package dev.heddle.api;
+
+import dev.heddle.jvm.net.Connection;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** The network between the nodes and a {@link Service}. */
+public interface ServiceContext {
+
+    /**
+     * Sends a request or an answer on its way between the node whose code is running and the service. The stage
+     * completes in a later step of that node, and never if the node crashes first. The fault {@code slow-service}
+     * delays the stage, and the fault {@code service} fails it.
+     *
+     * @param text the name of the step in schedules; it must be the same in every run
+     */
+    CompletionStage<Void> transmit(String text);
+
+    /**
+     * Accepts the nodes' TCP connections to an address. Bytes arrive at once; use {@link #transmit} to add latency.
+     *
+     * @param accepts gets the service's end of each new connection; null to refuse all connections
+     */
+    void listen(String host, int port, Consumer<Connection> accepts);
+
+    /** Runs code when the node whose code is running crashes, for example to end its session. */
+    void onCrash(Runnable cleanup);
+}

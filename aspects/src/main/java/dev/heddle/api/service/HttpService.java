@@ -1,0 +1,136 @@
+package dev.heddle.api.service;
+
+import dev.heddle.akka.http.HttpMessage;
+import dev.heddle.akka.http.HttpParser;
+import dev.heddle.akka.http.Routes;
+import dev.heddle.akka.internal.Hooks;
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.Service;
+import dev.heddle.api.ServiceContext;
+import dev.heddle.jvm.net.Connection;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A simulated HTTP server outside of the nodes. The application calls it with its real client.
+ *
+ * <p>Each request and each response is an event. The fault {@code slow-service} delays it. The fault {@code service}
+ * resets the connection instead, either before the service has seen the request or after it has carried it out.
+ *
+ * @param <S> the handler, which holds the state of the service
+ */
+public final class HttpService<S> implements Service<S> {
+
+    private static final int DEFAULT_PORT = 80;
+
+    private final URI url;
+    private final Supplier<S> factory;
+    /** Null if the service refuses all connections. */
+    private final BiFunction<S, HttpMessage, CompletionStage<HttpMessage>> responses;
+    private S state;
+
+    private HttpService(
+            String url, Supplier<S> factory, BiFunction<S, HttpMessage, CompletionStage<HttpMessage>> responses) {
+        this.url = URI.create(url);
+        this.factory = factory;
+        this.responses = responses;
+        if (this.url.getHost() == null || responses != null && !"http".equals(this.url.getScheme())) {
+            throw new IllegalArgumentException("a simulated service needs a URL like http://payments:8080, not '" + url
+                    + "'; if the application uses https, change its URL with Scenario.config");
+        }
+    }
+
+    /** Returns a service without state: {@code of("http://rates", call -> new HttpAnswer(200, "1.08"))}. */
+    public static HttpService<?> of(String url, Function<HttpCall, HttpAnswer> handler) {
+        return stateful(url, () -> handler);
+    }
+
+    /** Returns a service with a new handler in each execution: {@code stateful("http://payments", Payments::new)}. */
+    public static <S extends Function<HttpCall, HttpAnswer>> HttpService<S> stateful(String url, Supplier<S> handler) {
+        return new HttpService<>(url, handler, (own, request) -> {
+            HttpCall call = new HttpCall(request.word(0), request.word(1), request.headers(), request.text());
+            HttpAnswer answer = Hooks.required("the service " + url, () -> own.apply(call));
+            return CompletableFuture.completedFuture(
+                    HttpMessage.of("HTTP/1.1 " + answer.status() + " ", Map.of(), answer.body()));
+        });
+    }
+
+    /**
+     * Returns a service that answers with a route of Akka HTTP. The route runs in the actor system of the calling node.
+     *
+     * @param route creates an {@code akka.http.javadsl.server.Route} for each execution
+     */
+    public static HttpService<?> route(String url, Supplier<?> route) {
+        return new HttpService<>(url, route, (own, request) -> Routes.respond(own, url, request));
+    }
+
+    /** Returns a server that refuses all connections, for a peer that the application can do without. */
+    public static HttpService<?> unreachable(String url) {
+        return new HttpService<>(url, () -> url, null);
+    }
+
+    @Override
+    public void start(ServiceContext context) {
+        state = factory.get();
+        context.listen(url.getHost(), url.getPort() < 0 ? DEFAULT_PORT : url.getPort(),
+                responses == null ? null : connection -> new Exchanges(context, connection).read());
+    }
+
+    @Override
+    public S state() {
+        return state;
+    }
+
+    @Override
+    public String toString() {
+        return url.getHost();
+    }
+
+    /** The requests of one connection, which are handled one after the other. */
+    private final class Exchanges {
+
+        private final HttpParser parser = new HttpParser(false);
+        private final ServiceContext context;
+        private final Connection connection;
+        private boolean busy;
+
+        Exchanges(ServiceContext context, Connection connection) {
+            this.context = context;
+            this.connection = connection;
+            connection.onChange(this::read);
+        }
+
+        void read() {
+            parser.add(connection.takeBytes());
+            HttpMessage request = busy ? null : parser.next();
+            if (request != null) {
+                busy = true;
+                handle(request);
+            } else if (!busy && connection.hasInputEnded()) {
+                connection.close();
+            }
+        }
+
+        private void handle(HttpMessage request) {
+            String target = request.word(0) + " " + url.getHost() + request.word(1);
+            context.transmit(target)
+                    .thenCompose(arrived -> responses.apply(state, request))
+                    .thenCompose(response -> context.transmit("HTTP " + response.word(1) + " for " + target)
+                            .thenRun(() -> connection.writeAll(response.bytes())))
+                    .whenComplete((sent, failure) -> {
+                        busy = false;
+                        if (failure == null) {
+                            read();
+                        } else {
+                            connection.abort();
+                            Hooks.failUnlessInjected("the service " + url, failure.getCause());
+                        }
+                    });
+        }
+    }
+}
