@@ -14,19 +14,22 @@ public final class Conformance {
               WORD        only the programs whose name contains the word
               --pekko     Pekko in place of Akka
               --in-actor  start each program from an actor, not from a main thread; only programs with one node
+              --artery    with 'heddle': run Artery on the simulated TCP; only programs with several nodes
               --runs=N    run each program at least N times
               --record    with 'real': save the counts in conformance/observed and docs/conformance.md""";
 
     private Conformance() {}
 
     private record Command(
-            boolean real, String word, ActorLibrary library, boolean inActor, int minRuns, boolean record) {
+            boolean real, String word, ActorLibrary library, boolean inActor, boolean artery, int minRuns,
+            boolean record) {
         /** Returns the command, or null if the arguments are not valid. */
         static Command parse(String[] arguments) {
             List<String> rest = new ArrayList<>(List.of(arguments));
             String half = rest.isEmpty() ? "" : rest.remove(0);
             ActorLibrary library = rest.remove("--pekko") ? ActorLibrary.PEKKO : ActorLibrary.AKKA;
             boolean inActor = rest.remove("--in-actor");
+            boolean artery = half.equals("heddle") && rest.remove("--artery");
             boolean record = half.equals("real") && rest.remove("--record");
             String runs = rest.stream().filter(option -> option.matches("--runs=\\d{1,9}")).findFirst()
                     .orElse("--runs=0");
@@ -36,11 +39,12 @@ public final class Conformance {
                 return null;
             }
             return new Command(
-                    half.equals("real"), word, library, inActor, Integer.parseInt(runs.split("=")[1]), record);
+                    half.equals("real"), word, library, inActor, artery, Integer.parseInt(runs.split("=")[1]), record);
         }
 
         List<ProgramMethod> programs() {
-            return library.programs(word).stream().filter(program -> !inActor || program.runsInActor()).toList();
+            return library.programs(word).stream().filter(program -> !inActor || program.runsInActor())
+                    .filter(program -> !artery || program.declaration().nodes() > 1).toList();
         }
     }
 
@@ -68,7 +72,7 @@ public final class Conformance {
     }
 
     private static List<Judgement> inHeddle(Command command) {
-        try (HeddleRunner runner = new HeddleRunner(command.library(), command.minRuns())) {
+        try (HeddleRunner runner = new HeddleRunner(command.library(), command.minRuns(), command.artery())) {
             List<Judgement> judgements = judgeAll(command, program -> runner.judge(program, command.inActor()));
             judgements.stream().filter(each -> !each.counts().forbiddenBy(each.program()).isEmpty()).findFirst()
                     .ifPresent(first -> System.out.println("explain the first forbidden outcome with\n"

@@ -16,7 +16,9 @@ import dev.heddle.runner.ScenarioSource;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Runs programs in Heddle, with the executions that {@code heddle fuzz --seed 1} would run. */
 final class HeddleRunner implements AutoCloseable {
@@ -29,9 +31,14 @@ final class HeddleRunner implements AutoCloseable {
     private final ScenarioSource source;
     private final RecordedCounts observed;
     private final int minExecutions;
+    private final String remoting;
 
-    /** @param minExecutions the least number of executions of each program; 0 for the default */
-    HeddleRunner(ActorLibrary library, int minExecutions) {
+    /**
+     * @param minExecutions the least number of executions of each program; 0 for the default
+     * @param artery true to run Artery on the simulated TCP, in place of Heddle's transport
+     */
+    HeddleRunner(ActorLibrary library, int minExecutions, boolean artery) {
+        remoting = artery ? "real" : "fast";
         this.library = library;
         this.minExecutions = minExecutions;
         scenario = library.packageName() + ".SimulatedRun";
@@ -49,7 +56,7 @@ final class HeddleRunner implements AutoCloseable {
     Judgement judge(ProgramMethod program, boolean inActor) {
         Judgement judgement = new Judgement(program, new OutcomeCounts(), observed.of(program).outcomes());
         Header header = Header.of(scenario, program.declaration().nodes(), SEED)
-                .withTargetOptions(new TreeMap<>(Map.of("program", program.name(), "start", start(inActor))));
+                .withTargetOptions(options(program, inActor));
         try {
             CampaignOptions options = options(header, program);
             Executions executions = new Executions(judgement, minExecutions(program));
@@ -60,15 +67,18 @@ final class HeddleRunner implements AutoCloseable {
         return judgement;
     }
 
+    private SortedMap<String, String> options(ProgramMethod program, boolean inActor) {
+        SortedMap<String, String> options = new TreeMap<>(Map.of("program", program.name()));
+        options.putAll(inActor ? Map.of("start", "actor") : Map.of("remoting", remoting));
+        return options;
+    }
+
     /** Returns the command that finds, minimizes and explains a forbidden outcome of a program. */
     String command(ProgramMethod program, boolean inActor) {
         return "./heddle fuzz " + scenario + " --seed " + SEED + " --classpath '" + library.classPath()
-                + "' --target-option program=" + program.name() + " --target-option start=" + start(inActor)
+                + "'" + options(program, inActor).entrySet().stream().map(option -> " --target-option " + option)
+                        .collect(Collectors.joining())
                 + (program.declaration().throwsOnPurpose() ? " --invariant " + ReportedOutcome.ALLOWED : "");
-    }
-
-    private static String start(boolean inActor) {
-        return inActor ? "actor" : "main";
     }
 
     /** Returns few executions for a pattern, which works or does not, and more for a claim about all orders. */

@@ -26,6 +26,6 @@ public @interface Program {
     /** Returns true if the program leaves an exception uncaught on purpose, for example to see an actor restart. */
     boolean throwsOnPurpose() default false;
 
-    /** Returns true if the program terminates its actor system, so that it cannot run inside an actor. */
-    boolean endsSystem() default false;
+    /** Returns true if the program terminates its actor system or uses its TCP, so that it cannot run in an actor. */
+    boolean needsOwnSystem() default false;
 }

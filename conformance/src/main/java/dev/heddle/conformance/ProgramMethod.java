@@ -49,7 +49,7 @@ public record ProgramMethod(Method method) {
 
     /** Returns true if the program can be started by an actor in place of a main thread. */
     boolean runsInActor() {
-        return declaration().nodes() == 1 && !declaration().endsSystem();
+        return declaration().nodes() == 1 && !declaration().needsOwnSystem();
     }
 
     /** Runs one node's part. Returns the outcome, which describes the exception if there was one, or null. */

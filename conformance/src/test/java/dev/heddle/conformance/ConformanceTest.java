@@ -12,8 +12,9 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Heddle reaches every outcome that the real runtime has shown, and none that the real runtime forbids. */
 class ConformanceTest {
-    private static final HeddleRunner ON_AKKA = new HeddleRunner(AKKA, 0);
-    private static final HeddleRunner ON_PEKKO = new HeddleRunner(PEKKO, 0);
+    private static final HeddleRunner ON_AKKA = new HeddleRunner(AKKA, 0, false);
+    private static final HeddleRunner ON_ARTERY = new HeddleRunner(AKKA, 2, true);
+    private static final HeddleRunner ON_PEKKO = new HeddleRunner(PEKKO, 0, false);
 
     @TestFactory
     Stream<DynamicTest> akkaFromMainMethod() {
@@ -31,17 +32,25 @@ class ConformanceTest {
         return PEKKO.programs("patterns.").stream().map(program -> test(ON_PEKKO, program, false));
     }
 
+    /** Artery is the reference for Heddle's own transport, so the same programs must be right with both. */
+    @TestFactory
+    Stream<DynamicTest> remotePatternsOnArtery() {
+        return AKKA.programs("patterns.RemoteActors").stream().map(program -> test(ON_ARTERY, program, false));
+    }
+
     private static DynamicTest test(HeddleRunner runner, ProgramMethod program, boolean inActor) {
         return dynamicTest(program.name(), () -> {
             Judgement judgement = runner.judge(program, inActor);
             assertTrue(judgement.ok(), () -> judgement + "\nrepeat it with\n  conformance/run heddle " + program.name()
-                    + (runner == ON_PEKKO ? " --pekko" : "") + (inActor ? " --in-actor" : "") + "\n");
+                    + (runner == ON_PEKKO ? " --pekko" : runner == ON_ARTERY ? " --artery" : "")
+                    + (inActor ? " --in-actor" : "") + "\n");
         });
     }
 
     @AfterAll
     static void close() {
         ON_AKKA.close();
+        ON_ARTERY.close();
         ON_PEKKO.close();
     }
 }

@@ -194,7 +194,7 @@ final class ClassicActors {
         return ((DeadLetter) events.next()).message();
     }
 
-    @Program(value = "unbind drain terminated", endsSystem = true)
+    @Program(value = "unbind drain terminated", needsOwnSystem = true)
     static Object coordinatedShutdown(Host host) throws Exception {
         Events events = new Events();
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(host.system());
