@@ -48,8 +48,10 @@
     <module>examples/libraries</module>
     <module>examples/existing-tests</module>
     <module>examples/cluster</module>
+    <module>examples/web-shop</module>
     <module>examples/known-bugs</module>
     <module>examples/opendaylight</module>
+    <module>examples/opendaylight-ownership</module>
     <module>cli</module>
     <module>join</module>
     <module>maven-plugin</module>

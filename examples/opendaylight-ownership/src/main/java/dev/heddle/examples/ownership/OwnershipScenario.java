@@ -1,0 +1,23 @@
+package dev.heddle.examples.ownership;
+
+import dev.heddle.api.Scenario;
+import java.time.Duration;
+import java.util.List;
+
+/** Three controllers apply for a device and give it up. In the end, it has an owner only if it has a candidate. */
+final class OwnershipScenario {
+
+    private OwnershipScenario() {}
+
+    static Scenario scenario() {
+        return Scenario.processes(3, OdlNode::start)
+                .clientsSend("/user/candidate", rng -> rng.oneOf("register", "unregister"))
+                .maxCommands(10)
+                .eventually("one-owner", Duration.ofMinutes(2), s -> {
+                    List<DeviceCandidate> all = s.all(DeviceCandidate.class);
+                    long owners = all.stream().filter(DeviceCandidate::isOwner).count();
+                    return owners == (all.stream().anyMatch(DeviceCandidate::isCandidate) ? 1 : 0);
+                })
+                .tolerates("crash", "recover", "partition");
+    }
+}
