@@ -23,28 +23,28 @@ public final class Passes {
      * @param faults the kinds that may be inserted if that makes an execution shorter
      */
     public static Function<Execution, Plan> all(Set<FaultKind> faults) {
-        return start -> start.schedule().header().timing().simulated() ? timed() : untimed(faults, start.nodes());
+        return start -> start.schedule().header().timing().simulated() ? timed(start) : untimed(faults, start);
     }
 
     /** Returns the passes for interventions in simulated time. */
-    private static Plan timed() {
+    private static Plan timed(Execution start) {
         Pass singles = new Singles();
         return new Plan(
                 List.of(new FewerNodes(), new Externals(), Chunks.removed(), new MilderFaults(), singles),
-                List.of(singles, new CommandTexts(), new NodeNames(), new RoundTimes()),
+                List.of(singles, new LastFaults(), new CommandTexts(start), new NodeNames(), new RoundTimes()),
                 singles,
                 new Retime());
     }
 
-    private static Plan untimed(Set<FaultKind> faults, List<String> nodes) {
+    private static Plan untimed(Set<FaultKind> faults, Execution start) {
         Pass singles = new Singles();
         return new Plan(
                 List.of(new NoFairEnd(), new CausalCut(), new FewerNodes(), new Externals(),
                         Chunks.postponed(LONG), Chunks.removed(), new CausalSubtrees(), new MilderFaults(), singles),
-                List.of(singles, new CommandTexts(), new NodeNames(), new GroupByNode()),
+                List.of(singles, new CommandTexts(start), new NodeNames(), new GroupByNode()),
                 singles,
                 new MixedMutation(new RandomEdits(faults),
-                        new MixedMutation.Kind(REASSIGNMENTS, new ReassignNodes(nodes)),
+                        new MixedMutation.Kind(REASSIGNMENTS, new ReassignNodes(start.nodes())),
                         new MixedMutation.Kind(POSTPONEMENTS, new PostponeEvents())));
     }
 }

@@ -261,14 +261,15 @@ class PassesTest {
     }
 
     @Test
-    void commandsGetTheSimplestText() {
-        Execution commands =
+    void commandsGetSimplerTextsAsOftenAsTheFindHadThem() {
+        Execution found = execution("command c1 -> n1 set w10", "command c2 -> n1 set w2", "command c1 -> n2 set w2",
+                "command c1 -> n2 set w3");
+        Execution shorter =
                 execution("command c1 -> n1 set w10", "command c2 -> n1 set w2", "command c1 -> n2 set w3");
-        Set<String> texts = all(new CommandTexts(), commands, null).stream()
-                .map(PassesTest::lines)
-                .collect(Collectors.toSet());
-        assertTrue(texts.contains("command c1 -> n1 set w2; command c2 -> n1 set w2; command c1 -> n2 set w3"));
-        assertTrue(texts.contains("command c1 -> n1 set w10; command c2 -> n1 set w2; command c1 -> n2 set w2"));
-        assertEquals(3, texts.size());
+        assertEquals(List.of(
+                "command c1 -> n1 set w2; command c2 -> n1 set w2; command c1 -> n2 set w3",
+                "command c1 -> n1 set w10; command c2 -> n1 set w2; command c1 -> n2 set w2"),
+                all(new CommandTexts(found), shorter, null).stream().map(PassesTest::lines).toList());
+        assertEquals(List.of(), all(new CommandTexts(shorter), shorter, null));
     }
 }
