@@ -9,10 +9,11 @@ import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The target {@code cluster}, which tests the settings of a cluster. */
 class ClusterTargetTest {
@@ -38,11 +39,18 @@ class ClusterTargetTest {
 
     /** Defects of Akka and Pekko, see docs/finds.md. */
     @ParameterizedTest
-    @ValueSource(strings = {"rolling-update", "second-failure", "two-crashes"})
-    void defectsOfAkkaCanBeReplayed(String defect) {
+    @CsvSource(delimiter = '|', textBlock = """
+            rolling-update | n3 runs: + singleton job
+            second-failure | n3 resolver: DownIndirectlyConnected [n1, n2]
+            two-crashes | resolver: DownIndirectlyConnected
+            """)
+    void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) throws Exception {
         Path schedule = SCHEDULES.resolve(defect + ".schedule");
-        CliRun run = heddle("replay", schedule.toString());
+        Path trace = folder.resolve("trace");
+        CliRun run = heddle("replay", schedule.toString(), "--trace", trace.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        List<String> story = Files.readAllLines(trace).stream().filter(line -> line.matches("# \\d.*")).toList();
+        assertTrue(story.size() < 15 && story.toString().contains(decision), story.toString());
     }
 
     @Test
@@ -84,6 +92,6 @@ class ClusterTargetTest {
         CliRun ofRaft = heddle("fuzz", "raft", "--config", config.toString());
         assertTrue(ofRaft.err().contains("--config is for the target 'cluster'"), ofRaft.err());
         CliRun asynchronous = heddle("fuzz", "cluster", "--timing", "asynchronous");
-        assertTrue(asynchronous.err().contains("which needs simulated time"), asynchronous.err());
+        assertTrue(asynchronous.err().contains("which need simulated time"), asynchronous.err());
     }
 }

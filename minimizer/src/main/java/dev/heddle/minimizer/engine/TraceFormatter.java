@@ -50,8 +50,9 @@ public record TraceFormatter(
     /** Returns the text of a trace file for an execution that is recorded already. */
     public String of(Schedule schedule, ExecutionRecord execution, Outcome.Violated end) {
         Header header = schedule.header();
-        Explanation explanation = new Explanation(execution, end);
-        List<String> words = right.apply(header.nodes())
+        Explanation explanation =
+                new Explanation(execution, end).shortened(schedule, () -> targets.apply(header.nodes()), invariants);
+        List<String> words = (explanation.isShortened() ? Optional.<Target>empty() : right.apply(header.nodes()))
                 .map(without -> explanation.linesAgainst(lenient(without, schedule), String.join(", ", header.bugs())))
                 .orElseGet(explanation::lines);
         return text(header, words, execution);

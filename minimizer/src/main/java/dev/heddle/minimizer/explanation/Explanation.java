@@ -1,18 +1,23 @@
 package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.NodeChange.FieldChange;
+import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.LogLine;
 import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +45,9 @@ public final class Explanation {
     /** The number of leading and trailing steps of a fair end to show. */
     private static final int FAIR_END_HEAD = 30;
     private static final int FAIR_END_TAIL = 10;
+    /** The number of lines up to which an execution in simulated time is told step by step. */
+    private static final int MAX_STEPWISE_LINES = 40;
+    private static final int MAX_LINE_LENGTH = 400;
 
     private final List<StepRecord> steps;
     private final List<String> nodes;
@@ -47,6 +56,8 @@ public final class Explanation {
     /** The indexes of the steps that are not minor. */
     private final int[] shown;
     private final StepWords words;
+    /** The lines that replace the steps, or null. */
+    private List<String> incident;
 
     public Explanation(ExecutionRecord execution, Outcome.Violated end) {
         steps = execution.steps();
@@ -61,16 +72,46 @@ public final class Explanation {
         return IntStream.range(0, execution.steps().size()).filter(step -> !outline.isMinor(step)).toArray();
     }
 
-    /** Returns the explanation, ending with the nodes' final state. */
+    /**
+     * Tells a long execution in simulated time as an {@link Incident}, and not step by step.
+     *
+     * @param target returns a target on which the schedule can be replayed; not called for a short execution
+     * @param invariants the ids of the invariants to check
+     */
+    public Explanation shortened(Schedule schedule, Supplier<Target> target, Collection<String> invariants) {
+        if (schedule.header().timing().simulated() && story().size() > MAX_STEPWISE_LINES) {
+            Target own = target.get();
+            List<Invariant> checked = own.invariants(invariants);
+            Invariant violated = checked.stream().filter(one -> one.id().equals(end.violation().invariant()))
+                    .findFirst().orElseThrow();
+            try (Replayer replayer = new Replayer(own, checked, schedule.header())) {
+                incident = Incident.story(replayer, schedule, end.violation(), violated);
+            }
+        }
+        return this;
+    }
+
+    /** Returns true if the explanation is the story of an {@link Incident}. */
+    public boolean isShortened() {
+        return incident != null;
+    }
+
+    /** Returns the explanation. If it has all steps, it ends with the nodes' final state. */
     public List<String> lines() {
         List<String> lines = story();
         addState(lines);
-        return lines;
+        return clipped(lines);
+    }
+
+    private static List<String> clipped(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + " …")
+                .toList();
     }
 
     private void addState(List<String> lines) {
         List<String> stateful = nodes.stream().filter(node -> !since(node).isEmpty()).toList();
-        if (stateful.isEmpty()) {
+        if (stateful.isEmpty() || isShortened()) {
             return;
         }
         lines.add("");
@@ -105,7 +146,7 @@ public final class Explanation {
         if (end.liveness()) {
             addState(lines);
         }
-        return lines;
+        return clipped(lines);
     }
 
     /**
@@ -122,7 +163,8 @@ public final class Explanation {
                 && same(steps.get(shown[same]), others.get(same), ignored)) {
             same++;
         }
-        if (same == shown.length) {
+        // The numbers of steps mean nothing to a reader who is not shown the steps.
+        if (same == shown.length || isShortened() || outline.isQuiet(shown[same])) {
             return Optional.empty();
         }
         StepRecord wrong = steps.get(shown[same]);
@@ -136,8 +178,9 @@ public final class Explanation {
         boolean inKinds = !words.effects(wrong).equals(words.effects(other));
         UnaryOperator<String> shown = inKinds ? EventShape::kind : UnaryOperator.identity();
         return Optional.of(new FirstDifference(
-                number, happening, bug, false, words.effects(wrong, shown), words.effects(other, shown),
-                state(other)));
+                        number, happening, bug, false, words.effects(wrong, shown), words.effects(other, shown),
+                        state(other)))
+                .filter(first -> !first.with().equals(first.without()));
     }
 
     private static boolean same(StepRecord step, StepRecord other, Set<String> ignored) {
@@ -175,7 +218,11 @@ public final class Explanation {
     }
 
     private List<String> story() {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(isShortened() ? incident : List.of());
+        if (isShortened()) {
+            addStacks(lines);
+            return lines;
+        }
         int fairEnd = EventShape.fairEnd(IntStream.of(shown).mapToObj(step -> steps.get(step).event()).toList());
         int folded = fairEnd < 0 ? shown.length : fairEnd + 1 + FAIR_END_HEAD;
         int unfolded = shown.length - FAIR_END_TAIL;

@@ -84,7 +84,7 @@ final class StepWords {
     }
 
     /** Returns the actor or thread whose code ran in a step. */
-    private static String actor(StepRecord step) {
+    static String actor(StepRecord step) {
         Handover handover = EventShape.handover(step.event());
         if (handover instanceof Deliver deliver) {
             return deliver.message().to();
