@@ -1,6 +1,7 @@
 package dev.heddle.report.page;
 
 import dev.heddle.minimizer.explanation.FirstDifference;
+import dev.heddle.minimizer.explanation.Odds;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.json.Json;
@@ -13,10 +14,16 @@ import java.util.Map;
  * @param name its display name, such as {@code minimized}
  * @param difference the first step that differs from the same execution without the bug, or null if unknown
  * @param account the lines of the explanation
+ * @param odds the results of reruns, or null
  */
-public record RecordedExecution(String name, SpaceTime diagram, FirstDifference difference, List<String> account) {
+public record RecordedExecution(
+        String name, SpaceTime diagram, FirstDifference difference, List<String> account, Odds odds) {
     public RecordedExecution {
         account = List.copyOf(account);
+    }
+
+    public RecordedExecution(String name, SpaceTime diagram, FirstDifference difference, List<String> account) {
+        this(name, diagram, difference, account, null);
     }
 
     Json json() {
@@ -24,6 +31,9 @@ public record RecordedExecution(String name, SpaceTime diagram, FirstDifference 
                 .put("name", name)
                 .put("difference", difference == null ? null : json(difference))
                 .put("account", account)
+                .put("odds", odds == null ? null
+                        : new Json().put("reruns", odds.reruns()).put("moments", odds.moments())
+                                .put("lines", odds.lines()))
                 .put("execution", JsonEvents.object(diagram));
     }
 

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * @param campaign the campaign's page relative to this one, or null
  */
 public record ReportPage(List<RecordedExecution> executions, String replay, String campaign) {
-    private static final List<String> SCRIPTS = List.of("model.js", "diagram.js", "inspector.js", "page.js");
+    private static final List<String> SCRIPTS =
+            List.of("model.js", "diagram.js", "inspector.js", "timeline.js", "page.js");
 
     public ReportPage {
         executions = List.copyOf(executions);

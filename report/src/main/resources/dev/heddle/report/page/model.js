@@ -2,7 +2,8 @@
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const FAULTS = new Set(["crash", "cut", "sever", "partition", "reset", "drop", "duplicate", "corrupt", "throw",
-  "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve"]);
+  "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve",
+  "fail-call"]);
 
 /** Returns the kind of a message: the text before its payload. */
 function kindOf(text) {
@@ -20,6 +21,7 @@ class Execution {
     this.name = raw.name;
     this.difference = raw.difference;
     this.account = raw.account;
+    this.odds = raw.odds;
     this.run = raw.execution;
     this.steps = this.run.steps;
     this.messages = this.run.messages;

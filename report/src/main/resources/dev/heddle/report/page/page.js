@@ -6,11 +6,14 @@ const STEP = /^(\d+)(?:-\d+)?\. /;
 const LONG_STORY = 40;
 const STORY_HEAD = 12;
 const STORY_TAIL = 20;
+const SHORT_STORY = 15;
+const STEPS_FOR_TIMELINE = 200;
 
 const page = {
   execution: null,
   diagram: null,
   inspector: null,
+  timeline: null,
   step: 1,
   message: null,
 
@@ -22,6 +25,7 @@ const page = {
     $("slider").max = execution.count;
     headline(execution);
     account(execution);
+    this.timeline = incident(execution);
     $("scroll").scrollTop = 0;
     this.select(from || execution.cause);
   },
@@ -33,10 +37,17 @@ const page = {
     this.look(this.step, message);
     this.inspector.show(this.step, message);
     this.diagram.reveal(this.step);
+    this.timeline?.show(this.step);
     $("slider").value = this.step;
     $("slider").setAttribute("aria-valuetext", `step ${this.step}: ${clipped(this.execution.step(this.step).words, 200)}`);
     $("position").textContent = `${this.step} / ${this.execution.count}`;
     $("spoken").textContent = `Step ${this.step}: ${clipped(this.execution.step(this.step).words, 200)}`;
+  },
+
+  /** Selects a step, and scrolls from the timeline to the messages. */
+  zoom(number) {
+    this.select(number);
+    $("scroll").scrollIntoView({block: "nearest"});
   },
 
   /** Selects a message at the step that delivers it, or else at the one that sent it. */
@@ -139,6 +150,24 @@ function account(execution) {
     }
   });
   execution.account.filter(line => line !== "" && !STEP.test(line)).forEach(line => html("p", null, line, rest));
+}
+
+/** Shows a long execution in simulated time as a timeline beside its story. Returns the timeline, or null. */
+function incident(execution) {
+  $("incident").hidden = !execution.timed || execution.count < STEPS_FOR_TIMELINE || testOf(execution) !== null;
+  if ($("incident").hidden) { return null; }
+  const lines = execution.account.filter(line => STEP.test(line));
+  const story = lines.length <= SHORT_STORY ? lines : [];
+  const steps = story.map(line => Number(STEP.exec(line)[1]));
+  $("first").hidden ||= story.length > 0;
+  $("incident-story").replaceChildren();
+  story.forEach((line, i) => {
+    const link = html("button", null, line.replace(STEP, ""), html("li", null, null, $("incident-story")));
+    link.type = "button";
+    link.addEventListener("click", () => page.zoom(steps[i]));
+  });
+  $("odds").textContent = execution.odds?.lines.join("\n") ?? "";
+  return new Timeline(execution, steps, page);
 }
 
 function folded(title, list) {

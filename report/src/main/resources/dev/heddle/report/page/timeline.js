@@ -1,0 +1,164 @@
+// The timeline of a long execution in simulated time: one lane for each node, on an axis of time.
+
+const MAX_STRIPS = 4;
+const MARKS_PER_LANE = 200;
+const PIN_PERCENT = 2.8;
+
+function secondsOf(step) { return parseFloat(step.time); }
+
+/** Returns the elements of a text such as "[a, b]". */
+function elementsOf(list) {
+  return list === null || list === "[]" ? [] : list.slice(1, -1).split(", ");
+}
+
+/** Turns changes, each a step with the labels that hold from then on, into spans {label, from, until} of steps. */
+function spansOf(changes, last) {
+  const open = new Map();
+  const spans = [];
+  for (const {step, labels} of changes) {
+    for (const [label, span] of open) {
+      if (!labels.includes(label)) {
+        span.until = step;
+        open.delete(label);
+      }
+    }
+    labels.filter(label => !open.has(label)).forEach(label => {
+      open.set(label, {label, from: step, until: last});
+      spans.push(open.get(label));
+    });
+  }
+  return spans;
+}
+
+class Timeline {
+  /** @param story the numbers of the steps that the story tells */
+  constructor(execution, story, listener) {
+    this.execution = execution;
+    this.listener = listener;
+    this.end = secondsOf(execution.steps.at(-1)) || 1;
+    this.root = $("lanes");
+    this.root.replaceChildren();
+    this.#axis();
+    this.#network(story);
+    execution.lanes.forEach((lane, index) => lane.client || this.#node(index, story));
+    if (execution.odds) { this.#odds(execution.odds); }
+  }
+
+  /** Moves the cursor to a step. */
+  show(step) { this.root.style.setProperty("--cursor", this.#percent(step) + "%"); }
+
+  #percent(step) { return 100 * secondsOf(this.execution.step(step)) / this.end; }
+
+  #lane(name, className) {
+    const lane = html("div", "lane " + className, null, this.root);
+    html("b", null, name, lane);
+    const track = html("div", "track", null, lane);
+    track.addEventListener("click", event => {
+      if (event.target.closest("button") === null) {
+        const box = track.getBoundingClientRect();
+        const seconds = this.end * (event.clientX - box.left) / box.width;
+        this.listener.zoom(this.execution.steps.findLast(step => secondsOf(step) <= seconds)?.step ?? 1);
+      }
+    });
+    return track;
+  }
+
+  #axis() {
+    const strip = html("div", "strip", null, this.#lane("", "axis"));
+    const unit = 10 ** Math.floor(Math.log10(this.end / 3));
+    const distance = [1, 2, 5].map(factor => factor * unit).find(each => this.end / each <= 7);
+    for (let i = 0; i * distance < this.end * 0.95; i++) {
+      const tick = html("span", "tick", `${Number((i * distance).toPrecision(3))}s`, strip);
+      tick.style.left = 100 * i * distance / this.end + "%";
+    }
+  }
+
+  #network(story) {
+    const changes = this.execution.steps.filter(step => step.lane === null && !step.byRule).map(step => ({
+      step: step.step, labels: step.cuts ? [step.event.replace(/^partition /, "")] : []}));
+    if (changes.length > 0) {
+      const track = this.#lane("network", "");
+      this.#strip(spansOf(changes, this.execution.count), () => "bad", track);
+      this.#marks(this.execution.steps.filter(step => step.lane === null), story, track);
+    }
+  }
+
+  #node(index, story) {
+    const {execution} = this;
+    const name = execution.lanes[index].name;
+    const track = this.#lane(name, execution.violation?.nodes.includes(name) ? "guilty" : "");
+    const values = field => execution.fields.get(name).get(field) ?? [];
+    const moments = [...execution.lives[index].map(life => life.from), ...values("members").map(each => each.step)];
+    const status = moments.sort((a, b) => a - b).map(step => ({step, labels: [this.#status(index, step)]}));
+    this.#strip(spansOf(status, execution.count),
+      label => label === "not running" ? "bad" : /^(Up|running)$/.test(label) ? "" : "odd", track);
+    const runs = spansOf(values("runs").map(({step, value}) => {
+      const all = elementsOf(value);
+      const entities = all.filter(each => each.startsWith("entity "));
+      return {step, labels: entities.length <= 2 ? all
+        : [...all.filter(each => !entities.includes(each)), `${entities.length} entities`]};
+    }), execution.count);
+    const rowOf = span => span.label.replace(/^\d+ /, "");
+    [...new Set(runs.map(rowOf))].slice(0, MAX_STRIPS)
+      .forEach(row => this.#strip(runs.filter(span => rowOf(span) === row), () => "runs", track));
+    this.#marks(execution.onLane[index].map(number => execution.step(number)), story, track);
+  }
+
+  /** Returns what a node is after a step, in its own view, and the members that it cannot reach. */
+  #status(index, step) {
+    if (!this.execution.up(index, step)) { return "not running"; }
+    const name = this.execution.lanes[index].name;
+    const members = elementsOf(this.execution.state(index, step).find(each => each.field === "members")?.value ?? null);
+    const lost = members.filter(each => each.endsWith("unreachable")).map(each => each.split(" ")[0]);
+    const own = members.find(each => each.startsWith(name + " "))?.split(" ")[1] ?? "running";
+    return lost.length === 0 ? own : `${own}, without ${lost.join(", ")}`;
+  }
+
+  /** Plots the share of the reruns that fail if they differ from this execution only after a moment. */
+  #odds({reruns, moments}) {
+    const strip = html("div", "strip odds", null, this.#lane("reruns that fail", ""));
+    moments.forEach(({step, failures}, i) => {
+      const bar = this.#button("bar-of-odds", "", step, `${failures} of ${reruns} reruns fail`, strip);
+      bar.style.width = this.#percent(moments[i + 1]?.step ?? this.execution.count) - this.#percent(step) + "%";
+      bar.style.height = 100 * failures / reruns + "%";
+    });
+  }
+
+  #strip(spans, classOf, track) {
+    const strip = html("div", "strip", null, track);
+    for (const span of spans) {
+      const band = this.#button("band " + classOf(span.label), span.label, span.from, span.label, strip);
+      band.style.width = this.#percent(span.until) - this.#percent(span.from) + "%";
+      band.classList.toggle("late", this.#percent(span.from) > 85 && span.until === this.execution.count);
+    }
+  }
+
+  /** Marks the lines of the story by their position in it, and faults and warnings by a sign. */
+  #marks(steps, story, track) {
+    const strip = html("div", "strip marks", null, track);
+    const taken = new Set();
+    let free = 0;
+    for (const step of steps) {
+      const warning = step.log?.find(line => line.level === "WARN" || line.level === "ERROR");
+      const place = Math.round(this.#percent(step.step) * MARKS_PER_LANE / 100);
+      if (story.includes(step.step)) {
+        const pin = this.#button("pin", String(story.indexOf(step.step) + 1), step.step, step.words, strip);
+        const left = Math.max(free, this.#percent(step.step));
+        pin.style.left = Math.min(left, 100) + "%";
+        free = left + PIN_PERCENT;
+      } else if ((warning || FAULTS.has(step.kind)) && !taken.has(place)) {
+        taken.add(place);
+        this.#button(warning ? "warning" : "warning bad", "!", step.step, warning?.text ?? step.words, strip);
+      }
+    }
+  }
+
+  #button(className, text, step, title, parent) {
+    const button = html("button", className, text, parent);
+    button.type = "button";
+    button.title = `${this.execution.step(step).time}: ${clipped(title, 300)}`;
+    button.style.left = this.#percent(step) + "%";
+    button.addEventListener("click", () => this.listener.zoom(step));
+    return button;
+  }
+}
