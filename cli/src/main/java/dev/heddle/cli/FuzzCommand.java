@@ -9,6 +9,7 @@ import dev.heddle.cli.report.CampaignFile;
 import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Distribution;
@@ -23,6 +24,8 @@ import dev.heddle.runner.Verifier;
 import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.SearchJudge;
 import dev.heddle.runner.process.Launch;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +63,12 @@ final class FuzzCommand extends Subcommand {
 
     @Option(names = "--keep-going", description = "Continue after a violation, and keep one find of each kind.")
     private boolean keepGoing;
+
+    @Option(
+            names = "--accept",
+            paramLabel = "FILE",
+            description = "A file with the causes of known finds, one on each line. The search only counts them.")
+    private Path accept;
 
     @Mixin
     private DistributionOptions distribution;
@@ -106,7 +115,8 @@ final class FuzzCommand extends Subcommand {
             RunFiles files = RunFiles.below(out, header, listener::note);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
-            FuzzRun.Plan plan = new FuzzRun.Plan(options, coverage, minimizes() ? minimizeNanos : 0, processes);
+            FuzzRun.Plan plan =
+                    new FuzzRun.Plan(options, coverage, minimizes() ? minimizeNanos : 0, processes, accepted());
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = listener.during(() -> new FuzzRun(context, resolved, files, plan).run());
@@ -122,6 +132,14 @@ final class FuzzCommand extends Subcommand {
     /** Returns true if finds are minimized now. With {@code --share}, {@code merge} minimizes them. */
     private boolean minimizes() {
         return !noMinimize && !distribution.isPart();
+    }
+
+    private List<String> accepted() {
+        try {
+            return accept == null ? List.of() : Files.readAllLines(accept).stream().map(String::strip).toList();
+        } catch (IOException e) {
+            throw new UsageException("--accept: cannot read " + accept + ": " + FileErrors.words(e), e);
+        }
     }
 
     private Verifier verifier() {

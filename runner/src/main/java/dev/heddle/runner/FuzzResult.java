@@ -1,7 +1,9 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CampaignResult;
+import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
@@ -58,11 +60,25 @@ public record FuzzResult(
     /** Returns lines about the extent of the search: its virtual time, and what it left unchecked or undecided. */
     public List<String> reach() {
         List<String> lines = new ArrayList<>(List.of(campaign.tally().extent().line()));
+        if (exit() == ExitCode.OK && options.run().limits().timed()) {
+            lines.add(exercised());
+        }
         if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {
             lines.add("not checked: " + String.join("; ", unchecked.clauses()));
         }
         campaign.tally().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a search or a fair end reached its limit)"));
         return lines;
+    }
+
+    private String exercised() {
+        Tally tally = campaign.tally();
+        List<String> on = Faults.ids(options.settings().faults());
+        List<String> off = new ArrayList<>(Faults.ids(Faults.all(options.header().network())));
+        off.removeAll(on);
+        return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
+                + Quantity.of(tally.answers(), "answer") + "; " + (on.isEmpty() ? "no faults" : String.join(", ", on)
+                + " in " + Quantity.of(tally.extent().withFaults(), "execution"))
+                + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
     }
 }

@@ -34,14 +34,23 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param coverage true to count what happens in all executions
      * @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are
      * @param distribution divides the campaign among processes
+     * @param accepted the causes of the finds that are only counted
      */
-    public record Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {}
+    public record Plan(
+            CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution,
+            List<String> accepted) {
+
+        public Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {
+            this(campaign, coverage, minimizeNanos, distribution, List.of());
+        }
+    }
 
     /** Runs the search to its end. */
     public FuzzResult run() {
         target.source().remark().ifPresent(context.listener()::note);
         CampaignOptions options = plan.campaign();
-        Campaign campaign = new Campaign(target::another, options, plan.distribution().queue(options));
+        Campaign campaign = new Campaign(target::another, options, plan.distribution().queue(options))
+                .classifying(KnownDefect::causeOf, plan.accepted()::contains);
         if (plan.coverage()) {
             campaign.covering();
         }

@@ -36,7 +36,8 @@ public record Unchecked(List<String> clauses, boolean everything) {
         }
         Target target = resolved.target();
         List<Invariant> selected = target.invariants(resolved.invariants());
-        List<Invariant> own = selected.stream().filter(invariant -> !invariant.builtIn()).toList();
+        List<Invariant> own =
+                selected.stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation()).toList();
         Map<String, String> unjudged = tally.unjudged() == null ? Map.of() : tally.unjudged();
         boolean idle = !target.needsNoCommands() && tally.deliveries() <= tally.executions() * target.nodes().size();
 
@@ -54,7 +55,10 @@ public record Unchecked(List<String> clauses, boolean everything) {
         } else if (tally.commands() > 0 && tally.answers() == 0) {
             clauses.add("none of " + Quantity.of(tally.commands(), "command") + " was answered");
         }
-        unjudged.forEach((id, needs) -> clauses.add(id + " was never checked, because it needs " + needs));
+        List<String> situations = selected.stream().filter(Invariant::isSituation).map(Invariant::id).toList();
+        unjudged.forEach((id, needs) -> clauses.add(situations.contains(id)
+                ? "the situation " + id + " never occurred"
+                : id + " was never checked, because it needs " + needs));
 
         Predicate<Invariant> neverChecked = invariant -> unjudged.containsKey(invariant.id());
         return new Unchecked(clauses,

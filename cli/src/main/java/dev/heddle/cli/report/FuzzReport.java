@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 
 /** A campaign's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
@@ -36,6 +37,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
+                .put("causes", tally().extent().causes())
                 .put("undecided", tally().undecided())
                 .put("unchecked", result.unchecked().clauses())
                 .put("coverage", tally().coverage() == null ? null : coverage().json())
@@ -110,7 +112,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add("interrupted; what was found so far is saved");
         }
         if (result.finds().isEmpty()) {
-            lines.add((exit() == ExitCode.OK ? "no violation: " : "nothing was found: ") + effort());
+            lines.add((exit() != ExitCode.OK ? "nothing was found: "
+                    : tally().extent().causes().isEmpty() ? "no violation: " : "no other violation: ") + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
                         + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
@@ -124,6 +127,9 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         }
         result.finds().stream().filter(find -> find.minimized() != null).forEach(find ->
                 lines.addAll(minimizedLines(find)));
+        result.finds().stream().filter(find -> find.violation() != null).flatMap(find -> find.knownDefect().stream())
+                .distinct().forEach(defect -> lines.add(defect.line()));
+        lines.addAll(causes());
         if (result.report() != null) {
             lines.add("see it in " + text(result.report()));
         }
@@ -141,6 +147,19 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                         ? "rejected: " + find.rejection()
                         : find.violation().headline())
                 .toList();
+    }
+
+    /** Returns a table of the causes of all finds, if the search went on after a find. */
+    private List<String> causes() {
+        SortedMap<String, Long> counts = tally().extent().causes();
+        if (counts.isEmpty() || !result.options().keepGoing() && !result.finds().isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(List.of("executions  cause (a line for --accept)"));
+        counts.forEach((cause, count) -> lines.add(String.format(Locale.ROOT, "%,10d  %s  (%s)", count, cause,
+                result.finds().stream().filter(find -> find.cause().equals(cause) && find.shortest() != null)
+                        .map(find -> find.shortest().getFileName().toString()).findFirst().orElse("accepted"))));
+        return lines;
     }
 
     /** Returns the mistakes in the scenario or the settings. An interrupted search may have checked nothing yet. */

@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -31,12 +32,14 @@ public final class Campaign {
     private final ExecutionQueue queue;
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
-    /** The find with the lowest execution number, by shape. */
+    /** The find with the lowest execution number, by cause. */
     private final Map<String, Find> finds = new HashMap<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final LongSupplier clock;
     private final Function<Thread, ThreadSample> sampler;
     private boolean covering;
+    private Function<Find, String> causes = Find::shape;
+    private Predicate<String> accepted = cause -> false;
     private long startNanos;
     private volatile boolean stopped;
     private volatile Throwable crash;
@@ -75,6 +78,22 @@ public final class Campaign {
         return this;
     }
 
+    /**
+     * Sets how finds are told apart. Call it before {@link #run}.
+     *
+     * @param causeOf returns a text that is equal for finds with the same cause; by default their shape
+     * @param isAccepted returns true for the cause of a violation that is only counted, so that the search goes on
+     */
+    public Campaign classifying(Function<Find, String> causeOf, Predicate<String> isAccepted) {
+        causes = causeOf;
+        accepted = isAccepted;
+        return this;
+    }
+
+    String causeOf(Find find) {
+        return causes.apply(find);
+    }
+
     boolean isCovering() {
         return covering;
     }
@@ -100,7 +119,7 @@ public final class Campaign {
         queue.stop();
     }
 
-    /** Returns the earliest find so far or, with keep-going, the earliest find of each shape. */
+    /** Returns the earliest find so far or, with keep-going, the earliest find of each cause. */
     public List<Find> finds() {
         synchronized (finds) {
             // Ignore finds after the first fatal find, because they depend on the number of workers.
@@ -152,13 +171,15 @@ public final class Campaign {
 
     private void keep(Find find) {
         synchronized (finds) {
-            finds.merge(find.shape(), find, (a, b) -> a.execution() <= b.execution() ? a : b);
+            finds.merge(causeOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
         }
     }
 
     void found(Find find) {
-        keep(find);
-        queue.found(find, !options.keepGoing() || ends(find));
+        if (ends(find) || !accepted.test(causeOf(find))) {
+            keep(find);
+            queue.found(find, !options.keepGoing() || ends(find));
+        }
     }
 
     /** Returns true if a find ends the campaign even with keep-going. */

@@ -15,15 +15,24 @@ import java.util.stream.Collectors;
  * The virtual time that executions covered, including their fair ends, and the reasons why they ended.
  *
  * @param ends the number of executions for each reason, without zeros
+ * @param withFaults the number of executions in which a fault happened
+ * @param causes the number of executions that ended in a find, by its cause
  */
-public record Extent(long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends) {
+public record Extent(
+        long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
+        SortedMap<String, Long> causes) {
     /** The extent of no executions. */
-    public static final Extent NONE = new Extent(0, 0, 0, new TreeMap<>());
+    public static final Extent NONE = new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>());
 
-    /** Returns the extent of the execution that a coordinator has just run. */
-    static Extent ofLast(Coordinator coordinator) {
+    /**
+     * Returns the extent of the execution that a coordinator has just run.
+     *
+     * @param cause the cause of its find, or null
+     */
+    static Extent ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
-        return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)));
+        return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
+                coordinator.world().faultFree() ? 0 : 1, new TreeMap<>(cause == null ? Map.of() : Map.of(cause, 1L)));
     }
 
     Extent plus(Extent other) {
@@ -32,8 +41,10 @@ public record Extent(long totalMillis, long shortestMillis, long longestMillis, 
         }
         SortedMap<ExecutionEnd, Long> sum = new TreeMap<>(ends);
         other.ends.forEach((end, count) -> sum.merge(end, count, Long::sum));
+        SortedMap<String, Long> found = new TreeMap<>(causes);
+        other.causes.forEach((cause, count) -> found.merge(cause, count, Long::sum));
         return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
-                Math.max(longestMillis, other.longestMillis), sum);
+                Math.max(longestMillis, other.longestMillis), sum, withFaults + other.withFaults, found);
     }
 
     /** Returns the number of executions that ended for a reason. */

@@ -23,6 +23,8 @@ public final class TallyFormat {
         Extent extent = tally.extent();
         lines.add(line("virtual-millis", extent.totalMillis(), extent.shortestMillis(), extent.longestMillis()));
         extent.ends().forEach((end, count) -> lines.add(line("ended", end, count)));
+        lines.add(line("with-faults", extent.withFaults()));
+        extent.causes().forEach((cause, count) -> lines.add(line("cause", cause, count)));
         tally.undecided().forEach((id, count) -> lines.add(line("undecided", id, count)));
         if (tally.unjudged() != null) {
             lines.add(line("judged"));
@@ -45,11 +47,12 @@ public final class TallyFormat {
 
     /** Reads the lines of a tally. Ignores lines with other names. */
     public static Tally read(List<String> lines) {
-        long[] numbers = new long[5];
+        long[] numbers = new long[6];
         long[] millis = new long[3];
         SortedMap<ExecutionEnd, Long> ends = new TreeMap<>();
         SortedMap<String, Long> undecided = new TreeMap<>();
         SortedMap<String, String> unjudged = null;
+        SortedMap<String, Long> causes = new TreeMap<>();
         Coverage coverage = null;
         for (String line : lines) {
             String[] parts = line.split("\t", -1);
@@ -61,6 +64,8 @@ public final class TallyFormat {
                 case "nanos" -> numbers[4] = Long.parseLong(parts[1]);
                 case "virtual-millis" -> Arrays.setAll(millis, i -> Long.parseLong(parts[i + 1]));
                 case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
+                case "with-faults" -> numbers[5] = Long.parseLong(parts[1]);
+                case "cause" -> causes.put(parts[1], Long.parseLong(parts[2]));
                 case "undecided" -> undecided.put(parts[1], Long.parseLong(parts[2]));
                 case "judged" -> unjudged = new TreeMap<>();
                 case "unjudged" -> unjudged.put(parts[1], parts[2]);
@@ -69,7 +74,7 @@ public final class TallyFormat {
                 default -> { }
             }
         }
-        Extent extent = new Extent(millis[0], millis[1], millis[2], ends);
+        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], causes);
         return new Tally(
                 numbers[0], numbers[1], numbers[2], numbers[3], extent, undecided, unjudged, coverage, numbers[4]);
     }

@@ -70,7 +70,8 @@ final class Worker extends Thread {
         Strategy strategy = options.strategy().create(settings, execution.rng());
         Outcome outcome = run(execution, strategy);
         deliveries = deliveries + coordinator.world().deliveries();
-        extent = extent.plus(Extent.ofLast(coordinator));
+        Find find = outcome instanceof Outcome.Passed ? null : find(outcome);
+        extent = extent.plus(Extent.ofLast(coordinator, find == null ? null : campaign.causeOf(find)));
         for (ClientEvent event : coordinator.world().clients()) {
             if (event instanceof ClientEvent.Answered) {
                 answers = answers + 1;
@@ -78,8 +79,8 @@ final class Worker extends Thread {
                 commands = commands + 1;
             }
         }
-        if (!(outcome instanceof Outcome.Passed)) {
-            campaign.found(find(outcome));
+        if (find != null) {
+            campaign.found(find);
         }
     }
 

@@ -67,6 +67,17 @@ class ClusterTest {
     }
 
     @Test
+    void seatsStayAvailable() {
+        passes(() -> seats(Seat::create).config(SEED_NODES).staysAvailable(Duration.ofMinutes(1)));
+    }
+
+    @Test
+    void findsThatNobodyTakesOverWithoutAResolver() {
+        finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
+                .tolerates("crash").staysAvailable(Duration.ofSeconds(40)));
+    }
+
+    @Test
     void unmodifiedApplicationAnswersAllHttpRequests() {
         passes(() -> Scenario.processes(3, () -> BoxOffice.main(new String[0]))
                 .clientsSend(rng -> "POST /seats/" + rng.between(1, 3) + " customer" + rng.between(1, 9))

@@ -1,0 +1,47 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A search tells finds apart, goes on past accepted ones, and says which situations it has missed. */
+class CausesTest {
+
+    @TempDir
+    private Path folder;
+
+    private CliRun fuzz(String method, String options) {
+        return CliRun.fuzzCase("TwoMistakes#" + method, folder, "--no-minimize --executions 100 " + options);
+    }
+
+    @Test
+    void anAcceptedFindDoesNotHideAnother() throws IOException {
+        List<String> causes = ((Map<?, ?>) fuzz("both", "--keep-going --json").json().get("causes")).keySet().stream()
+                .map(Object::toString).toList();
+        assertEquals(2, causes.size(), causes.toString());
+        Path accepted = Files.write(folder.resolve("accepted"),
+                causes.stream().filter(cause -> cause.contains("IllegalStateException")).toList());
+        CliRun rest = fuzz("both", "--accept " + accepted);
+        assertTrue(rest.out().contains("IllegalArgumentException: rare"), rest.toString());
+
+        CliRun none = fuzz("both", "--accept " + Files.write(accepted, causes));
+        assertEquals(ExitCode.OK, none.exit(), none.toString());
+        assertTrue(none.out().contains("no other violation") && none.out().contains("(accepted)"), none.toString());
+    }
+
+    @Test
+    void aSituationThatNeverOccurredIsNamed() {
+        String text = fuzz("situations", "").toString();
+        assertTrue(text.contains("the situation refused never occurred"), text);
+        assertFalse(text.contains("the situation answered"), text);
+    }
+}

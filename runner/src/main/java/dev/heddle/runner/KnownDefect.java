@@ -1,0 +1,86 @@
+package dev.heddle.runner;
+
+import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.At;
+import dev.heddle.minimizer.EventShape;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A defect of Akka or Pekko that docs/finds.md describes, with the signs by which a find is recognized as that defect.
+ *
+ * @param id the name in tables, and in the file of {@code --accept}
+ * @param violation a regular expression that occurs in the headline of the violation
+ * @param faults accepts the schedules that can show the defect
+ */
+public record KnownDefect(String id, String violation, Predicate<List<Event>> faults, String remedy) {
+
+    /** The least time that a resolver with the recommended settings needs to decide. */
+    private static final long DECISION_NANOS = TimeUnit.SECONDS.toNanos(20);
+    /** The time within which a healed link is still reported as broken. */
+    private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final List<KnownDefect> ALL = List.of(
+            new KnownDefect("two-crashes", "^majority-survives.*DownIndirectlyConnected",
+                    events -> count(events, "crash") > 1 && count(events, "crash") == faults(events).count(),
+                    "none yet; restart nodes automatically (akka 32794)"),
+            new KnownDefect("rolling-update", "^one-(singleton|entity)",
+                    events -> count(events, "shutdown") > 1 && count(events, "shutdown") == faults(events).count(),
+                    "update the next node 20 s after the last one has left"),
+            new KnownDefect("second-failure", "^one-(singleton|entity)", KnownDefect::cutsSoonAfterHeal,
+                    "use the resolver strategy lease-majority"),
+            new KnownDefect("stopped-receptionist", "eceptionist.* threw .*IllegalStateException: Watch",
+                    events -> true, "subscribe with a message adapter, not with the actor that has registered"),
+            new KnownDefect("stale-store-answer", "ClassCastException.*RememberEntitiesShardStore",
+                    events -> true, "update to Pekko 1.7 (akka 32959)"),
+            new KnownDefect("stale-restart-timer",
+                    "Unexpected state for \\[.*\\] when getting RestartTerminatedEntity",
+                    events -> true, "none yet; do not let remembered entities stop without passivating (akka 32749)"));
+
+    /** Returns the defect that a violation and its schedule have the signs of, if any. */
+    public static Optional<KnownDefect> of(Violation violation, Schedule schedule) {
+        return ALL.stream().filter(defect -> Pattern.compile(defect.violation).matcher(violation.headline()).find()
+                && defect.faults.test(schedule.events())).findFirst();
+    }
+
+    /** Returns a text that is equal for finds with the same cause: the id of a known defect, or else their shape. */
+    static String causeOf(Find find) {
+        return find.outcome() instanceof Outcome.Violated violated
+                ? of(violated.violation(), find.schedule()).map(KnownDefect::id).orElse(find.shape())
+                : find.shape();
+    }
+
+    public String line() {
+        return "this has the signs of '" + id + "', a known defect of Akka and Pekko, not of your application"
+                + " (docs/finds.md); remedy: " + remedy;
+    }
+
+    private static Stream<Event> faults(List<Event> events) {
+        return events.stream().filter(event -> !event.faultFree() && !event.last());
+    }
+
+    private static boolean is(Event event, String verbs) {
+        return EventShape.kind(At.plain(event).line()).matches(verbs);
+    }
+
+    private static long count(List<Event> events, String verb) {
+        return faults(events).filter(event -> is(event, verb)).count();
+    }
+
+    private static boolean cutsSoonAfterHeal(List<Event> events) {
+        List<Event> faults = faults(events).toList();
+        long endNanos = events.get(events.size() - 1).atNanos();
+        return faults.stream().allMatch(event -> is(event, "cut|partition|heal")
+                        && endNanos - event.atNanos() > DECISION_NANOS)
+                && faults.stream().anyMatch(heal -> is(heal, "heal") && faults.stream().anyMatch(cut -> !is(cut, "heal")
+                && Math.abs(cut.atNanos() - heal.atNanos()) < STALE_NANOS));
+    }
+}
