@@ -63,7 +63,7 @@ public final class OutsideCalls {
         };
     }
 
-    /** Nobody types at the terminal of a deployed process, so a {@code main} that waits for a key keeps running. */
+    /** Blocks a deployed process forever, because its standard input stays empty. Refuses all other nodes. */
     private static void beforeInput() {
         if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasOwnMachine()) {
             throw refusal("read the standard input", "start the application without the code that waits for a key");

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 
 /** The process that opens a socket. */
 public interface SocketOwner {
-    /** What a process has done if it needs a kind of socket that is not simulated. */
+    /** The action that is reported when a process opens an unsupported socket. */
     String OTHER_SOCKET = "opened a socket that is asynchronous or not TCP";
 
     TcpNetwork network();
