@@ -41,7 +41,10 @@ public aspect PersistenceCalls {
         return simulated == null ? proceed(registry, name, config) : simulated;
     }
 
-    /** Applications cast a read journal to the class of their plugin, so the simulated one must have that class. */
+    /**
+     * Redirects the methods of a read journal to the simulated queries. Applications cast a read journal to the class
+     * of their plugin, so a proxy cannot replace it.
+     */
     @Advises(value = {}, method = {}, implementing = "akka.persistence.query.")
     Object around(Object journal) : execution(public !static * *(..)) && !execution(* Object.*(..)) && this(journal)
             && within(akka.persistence.query.*dsl.ReadJourna*+) {

@@ -36,7 +36,7 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
 
     private final class Waits implements FairEndMonitor {
 
-        /** The first command with each text, until a repetition in the fair end has been answered. */
+        /** The first command with each text. It is removed once a repetition in the fair end has been answered. */
         private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
         /** The texts of these repetitions, by operation. */
         private final Map<Integer, String> repetitions = new HashMap<>();

@@ -42,8 +42,8 @@ public abstract sealed class ScenarioProperties permits Scenario {
     }
 
     /**
-     * Adds a situation that must occur in some execution, such as a retry or a hand-over. It is never violated, but a
-     * search in which it did not occur says so, because the properties were then not tested in that situation.
+     * Adds a situation that must occur in some execution, such as a retry or a hand-over. It is never violated, but
+     * Heddle reports if it occurred in no execution, because the properties were then not tested in that situation.
      */
     public Scenario sometimes(String id, Predicate<States> situation) {
         return property(new Situation(id, definition, situation));
@@ -125,7 +125,7 @@ public abstract sealed class ScenarioProperties permits Scenario {
 
     /**
      * Adds the invariant {@code available}: a cluster whose majority is healthy runs its singletons and answers its
-     * clients. After all faults have ended, each kind of command that was sent is sent again, and must be answered.
+     * clients. After all faults have ended, each distinct command of the execution is sent again, and must be answered.
      * So every command must have an answer, and must be harmless to repeat.
      *
      * @param within the virtual time that the cluster needs to recover from a fault, and that an answer may take

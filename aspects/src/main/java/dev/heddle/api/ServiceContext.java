@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 public interface ServiceContext {
 
     /**
-     * Sends a request or an answer on its way between the node whose code is running and the service. The stage
-     * completes in a later step of that node, and never if the node crashes first. The fault {@code slow-service}
-     * delays the stage, and the fault {@code service} fails it.
+     * Sends a request or an answer between the node whose code is running and the service. The stage completes in a
+     * later step of that node, and never if the node crashes first. The fault {@code slow-service} delays the stage,
+     * and the fault {@code service} fails it.
      *
      * @param text the name of the step in schedules; it must be the same in every run
      */

@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.function.Predicate;
 
-/** A situation of {@link Scenario#sometimes}. It is looked for wherever the opposite property would be checked. */
+/** A situation of {@link Scenario#sometimes}. It is evaluated at the same times as a {@code never} property. */
 record Situation(String id, Definition scenario, Predicate<States> condition) implements Invariant {
 
     @Override

@@ -19,8 +19,8 @@ import scala.concurrent.Future;
 
 /**
  * A stand-in for the client of an external service. Each call reaches the stand-in at once, and a result that is a
- * {@code CompletionStage} or a {@code Future} arrives later, as a separate event. With the fault {@code service}, it
- * may fail although the call took effect. Created by {@link Scenario#standIn}.
+ * {@code CompletionStage} or a Scala {@code Future} arrives later, as a separate event. With the fault {@code service},
+ * that result may fail although the call took effect. Created by {@link Scenario#standIn}.
  *
  * @param <T> the interface through which actors call the service
  */
@@ -100,7 +100,10 @@ public final class StandIn<T> implements Service<T> {
                 : after(arrived, (CompletionStage<?>) result);
     }
 
-    /** Returns the result once it has arrived. Unlike {@code thenCompose}, does not wrap its exception. */
+    /**
+     * Returns a stage that completes with the result once the answer has arrived. Unlike {@code thenCompose}, does not
+     * wrap its exception.
+     */
     private static <V> CompletionStage<V> after(CompletionStage<Void> arrived, CompletionStage<V> result) {
         CompletableFuture<V> answer = new CompletableFuture<>();
         arrived.whenComplete((none, lost) -> (lost == null ? result : CompletableFuture.<V>failedFuture(lost))

@@ -18,7 +18,7 @@ record RecordedSchedule(RecordedExecution execution, ReplayVerdict verdict) {
     /**
      * Replays a schedule. The execution is named after the file, without its extension.
      *
-     * @param reruns the number of executions for each of the odds; 0 to measure none
+     * @param reruns the number of executions for each variant of the schedule; 0 to run no variants
      */
     static RecordedSchedule of(Environment environment, ScheduleFile source, ClassPathOption classPath, int reruns) {
         if (source.schedule().events().isEmpty()) {

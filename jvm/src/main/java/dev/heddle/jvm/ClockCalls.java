@@ -15,7 +15,10 @@ public final class ClockCalls {
         return nanoTime();
     }
 
-    /** The JDK's own readings are no sign of a waiting loop. Some happen only until its caches are filled. */
+    /**
+     * Reads the clock without counting a poll for {@link Spinning}. The JDK makes some of its readings only until its
+     * caches are filled, so counting them would make executions differ.
+     */
     @Intercept.Call(value = "java.lang.System.nanoTime", by = Intercept.Callers.JDK)
     public static long nanoTime() {
         Carrier carrier = Carrier.current();

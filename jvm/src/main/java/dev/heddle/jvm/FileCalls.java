@@ -8,7 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Leads the JDK's operations on files to the {@link NodeFiles} of the calling node. */
+/** The interceptions that redirect the JDK's file operations to the {@link NodeFiles} of the calling node. */
 public final class FileCalls {
 
     private static final String FILE = "java.io.File.";
@@ -36,7 +36,7 @@ public final class FileCalls {
         Carrier.current().dependsOnProcess();
         return SimulatedJvm.outside(() -> {
             Path own = files.locate(Path.of(name));
-            // If both folders are missing, the error should have the name that the application knows.
+            // If neither the real folder nor its copy exists, keep the name, so that the error shows the real path.
             return Files.exists(own.toAbsolutePath().resolveSibling("."))
                     || Files.exists(Path.of(name).toAbsolutePath().resolveSibling(".")) ? own.toString() : name;
         });
@@ -76,7 +76,7 @@ public final class FileCalls {
         }
     }
 
-    /** Replaces the original, which passes the name to the operating system directly. */
+    /** Creates the file among the node's own files. The JDK's method would bypass {@link #locate(File)}. */
     @Intercept.Body(value = FILE + "createTempFile", when = "hasOwnFiles")
     public static File createTempFile(String prefix, String suffix, File folder) throws IOException {
         return (folder == null

@@ -42,8 +42,9 @@ public final class LoadingCalls {
     }
 
     /**
-     * Returns true if the class path under test has the very class that a loader of the application would define.
-     * Plugin systems load Akka in this way. A new copy would not be woven, and each process would have to load its own.
+     * Returns true if the class path under test has the same bytes for a class as a loader of the application. Plugin
+     * systems load Akka through such a loader. If that loader defined the class, it would not be woven, and each
+     * process would have to load it again.
      */
     public static boolean hasWovenCopy(URLClassLoader loader, String name) {
         SimulatedThread thread = SimulatedThread.current();
@@ -75,8 +76,8 @@ public final class LoadingCalls {
     }
 
     /**
-     * Returns the loader of the class path under test, which is the system class loader of a real deployment. Byte
-     * Buddy gets the real one, in which it looks for its agent.
+     * Returns the loader of the class path under test, which would be the system class loader in a real deployment.
+     * Byte Buddy gets the JVM's system class loader, because it looks for its agent there.
      */
     @Intercept.Call(value = "java.lang.ClassLoader.getSystemClassLoader", by = Intercept.Callers.CODE_UNDER_TEST)
     public static ClassLoader systemLoader() {

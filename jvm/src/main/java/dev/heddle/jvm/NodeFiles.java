@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * The files of one node. They survive its crashes, and are new in each execution.
  *
  * <p>The node sees the files of the real machine, under their real names. When it first touches a file, it gets a copy
- * in a temporary folder, and from then on it reads and writes that copy. So it can read the project, but not change it.
+ * in a temporary folder, and from then on it reads and writes that copy. The JDK's folder, the system's device folders
+ * and existing jars are not copied, so a write to them changes the real file.
  */
 public final class NodeFiles {
 
@@ -30,7 +31,7 @@ public final class NodeFiles {
     /** The folder with the copies, or null before the first one is needed. */
     private Path root;
 
-    /** Returns the path that the node uses in place of another. Must be called outside of the simulation. */
+    /** Returns the path that the node uses in place of a real path. Must be called outside of the simulation. */
     Path locate(Path wanted) {
         Path real = wanted.toAbsolutePath().normalize();
         if (isShared(real)) {

@@ -63,7 +63,10 @@ public final class OutsideCalls {
         };
     }
 
-    /** Blocks a deployed process forever, because its standard input stays empty. Refuses all other nodes. */
+    /**
+     * Blocks a node that is a process forever, because its standard input stays empty. Refuses the read of any other
+     * node.
+     */
     private static void beforeInput() {
         if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasOwnMachine()) {
             throw refusal("read the standard input", "start the application without the code that waits for a key");

@@ -137,7 +137,7 @@ public final class SimulatedJvm {
         backlog.add(work);
     }
 
-    /** Ends the run with an error in the scenario, when the running code waits or returns. */
+    /** Reports an error in the scenario. The error ends the run as soon as the running code waits or returns. */
     public void fail(HookError error) {
         defer(() -> {
             throw error;

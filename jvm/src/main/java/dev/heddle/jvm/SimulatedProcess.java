@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
 public final class SimulatedProcess {
 
-    /** The virtual time in which another node has to appear; see {@link #expectPeer}. */
+    /** The virtual time within which a missing peer has to appear; see {@link #expectPeer}. */
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     /** The threads that the application has started. */

@@ -12,7 +12,7 @@ import java.net.SocketImplFactory;
 import java.net.UnknownHostException;
 import java.nio.channels.spi.SelectorProvider;
 
-/** Leads the JDK's sockets and host names to the {@link TcpNetwork} of the simulation. */
+/** The interceptions that redirect the JDK's sockets and host names to the {@link TcpNetwork} of the simulation. */
 public final class SocketCalls {
 
     private static final String LOCALHOST = "localhost";

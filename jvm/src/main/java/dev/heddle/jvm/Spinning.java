@@ -37,7 +37,7 @@ final class Spinning {
     private static final long ENDLESS_SECONDS = 60;
 
     private final SimulatedThread thread;
-    /** How often each stack was seen when a pause was due. */
+    /** The number of times that each stack was seen when a pause was due. */
     private final Map<List<String>, Integer> places = new HashMap<>();
     private int polls;
     private int pauses;
@@ -81,7 +81,10 @@ final class Spinning {
         }
     }
 
-    /** Tells a loop from long work, such as the start of Spring, whose polls depend on what the JDK has cached. */
+    /**
+     * Returns true if the thread has had the same stack several times when a pause was due. Long work without a loop,
+     * such as the start of Spring, must not pause, because its number of polls depends on what the JDK has cached.
+     */
     private boolean isInLoop() {
         return SimulatedJvm.outside(() -> places.merge(Frames.ofApplication(Thread.currentThread()), 1, Integer::sum))
                 >= VISITS_IN_LOOP;

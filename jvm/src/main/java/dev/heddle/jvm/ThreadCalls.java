@@ -121,7 +121,10 @@ public final class ThreadCalls {
         return thread == null ? target.isAlive() : thread.state != SimulatedThread.State.ENDED;
     }
 
-    /** A worker stands for the main thread or the thread of a pool, so the threads that it creates are no daemons. */
+    /**
+     * Returns false for a worker, which stands for the main thread or the thread of a pool. The threads that a worker
+     * creates inherit this value, so they are not daemons either.
+     */
     @Intercept.Call("java.lang.Thread.isDaemon")
     public static boolean isDaemon(Thread target) {
         SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);

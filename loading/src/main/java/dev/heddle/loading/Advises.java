@@ -19,8 +19,8 @@ public @interface Advises {
     String ifPresent() default "";
 
     /**
-     * The prefix of the names of some interfaces. If it is set, the advice applies in each class that implements one of
-     * them directly, wherever that class is. {@link #value} and {@link #method} are then empty.
+     * A prefix of interface names. If it is set, the advice applies in each class of any package that directly
+     * implements such an interface. {@link #value} and {@link #method} are then empty.
      */
     String implementing() default "";
 }

@@ -25,7 +25,7 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
 
     /** The least time that a resolver with the recommended settings needs to decide. */
     private static final long DECISION_NANOS = TimeUnit.SECONDS.toNanos(20);
-    /** The time within which a healed link is still reported as broken. */
+    /** The time for which a healed link is still reported as broken. */
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final List<KnownDefect> ALL = List.of(

@@ -72,7 +72,7 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
         return shortened() ? minimized.minimized().execution().violation() : violation();
     }
 
-    /** Returns the text by which the search has told this find from others. */
+    /** Returns the cause under which the search has counted this find, before minimizing it. */
     public String cause() {
         return KnownDefect.causeOf(find);
     }

@@ -11,7 +11,7 @@ import scala.Tuple2;
 import scala.collection.Iterator;
 import scala.collection.Map;
 
-/** A process: the members of its cluster that it knows, and the actors that it runs. */
+/** The view of a process: the cluster members that it knows, and the actors that it runs. */
 public final class ClusterView implements NodeView {
     /** The names of singletons and entities in {@link #runs} begin with these words. */
     public static final String SINGLETON = "singleton ";
@@ -64,7 +64,7 @@ public final class ClusterView implements NodeView {
         return runs.stream().filter(name -> name.startsWith(SINGLETON)).toList();
     }
 
-    /** Returns true if this node counts the node with a name as a full member of its cluster. */
+    /** Returns true if this node sees the named node as a member that is up or leaving. */
     public boolean isUp(String node) {
         return members.voting().contains(node);
     }

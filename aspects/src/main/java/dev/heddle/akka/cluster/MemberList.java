@@ -15,7 +15,7 @@ import java.util.stream.StreamSupport;
 /** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the class path. */
 public final class MemberList {
 
-    /** The members that a system without a cluster knows. */
+    /** The empty list, for a system without a cluster. */
     public static final MemberList NONE = new MemberList(null, null);
 
     private final CurrentClusterState state;
@@ -41,7 +41,7 @@ public final class MemberList {
         return Cluster.get(system).isTerminated();
     }
 
-    /** Joins the cluster of some members. Founds a new cluster if they consist of the system's own address. */
+    /** Joins a cluster through its members. Forms a new cluster if the only member is the system itself. */
     public static void join(ExtendedActorSystem system, List<Address> members) {
         if (members.equals(List.of(system.provider().getDefaultAddress()))) {
             Cluster.get(system).join(members.get(0));

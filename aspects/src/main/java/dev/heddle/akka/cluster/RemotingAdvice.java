@@ -36,7 +36,10 @@ public final class RemotingAdvice {
                 : null;
     }
 
-    /** Returns the simulated transport of an actor system, or null. An observer may ask for that of any node. */
+    /**
+     * Returns the simulated transport of an actor system, or null. The system may belong to any node, because observers
+     * also call this method.
+     */
     private static Object transport(ActorRefProvider provider) {
         ActorCell root = ActorHost.cellOf(provider.rootGuardian());
         return ((ControlledDispatcher) root.dispatcher()).host() instanceof Host host ? host.transport(provider) : null;

@@ -51,7 +51,7 @@ public final class SimulatedTransport extends RemoteTransport {
     private final RemotingSettings settings;
     private final ToLongFunction<ActorPath> frameBytes;
     private final int queueSize;
-    /** The uids of the quarantined systems, each with true if it has left gracefully. */
+    /** The uids of the quarantined systems. The value is true if the system has left gracefully. */
     private final Map<Long, Boolean> quarantined = new HashMap<>();
     /** The messages that have not been serialized yet, and their number for each address. */
     private final Deque<Runnable> outbound = new ArrayDeque<>();
@@ -121,8 +121,8 @@ public final class SimulatedTransport extends RemoteTransport {
     }
 
     /**
-     * Queues a message. As in Artery, it is serialized later, so a change that its sender still makes is sent too. The
-     * messages of Akka's own protocols never change, so they skip an empty queue.
+     * Queues a message. As in Artery, it is serialized later, so it includes any change that its sender makes until
+     * then. The messages of Akka's own protocols never change, so they are serialized at once if the queue is empty.
      */
     @Override
     public void send(Object message, ActorRef sender, RemoteActorRef recipient) {
@@ -177,7 +177,10 @@ public final class SimulatedTransport extends RemoteTransport {
         }
     }
 
-    /** The system messages for a remotely deployed actor stay in order, because they must not overtake its creation. */
+    /**
+     * Returns the route of a message. The system messages for a remotely deployed actor stay in order, because they
+     * must not overtake its creation.
+     */
     private Route routeOf(Object message, String receiver) {
         if (!(message instanceof SystemMessage)) {
             return Route.ORDINARY;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Access to objects that is the same for all versions of Akka and Scala. */
+/** Reflection and conversions that work with all versions of Akka and Scala. */
 public final class Internals {
     private Internals() {}
 
@@ -20,7 +20,7 @@ public final class Internals {
         }
     }
 
-    /** Returns the first field of a type, which the object's class or one of its superclasses declares. */
+    /** Returns the value of the first field with this type in the object's class or its superclasses. */
     public static <T> T read(Object object, Class<T> type) {
         Field field = Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
                 .flatMap(owner -> Stream.of(owner.getDeclaredFields()))

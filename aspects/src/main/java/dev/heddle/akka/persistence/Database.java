@@ -48,7 +48,7 @@ public final class Database {
         return entity(event.key()).events.get(event.envelope().sequenceNr()) == event ? event : null;
     }
 
-    /** Returns the time at which the event with an offset was stored. Each event has a later time than the last. */
+    /** Returns the time at which the event with an offset was stored. The times increase strictly with the offsets. */
     Instant timestampAt(int offset) {
         return Instant.EPOCH.plus(timestampsMicros.get(offset - 1), ChronoUnit.MICROS);
     }

@@ -38,7 +38,7 @@ public interface DatabaseAccess {
     /** Runs code as the running actor, at the first multiple of an interval after the next event is stored. */
     void afterNextEvent(Duration interval, Runnable poll);
 
-    /** Returns the simulated journals behind the read journals that the application has got. */
+    /** Returns the simulated queries for each read journal that was handed to the application. */
     Map<Object, Queries> readJournals();
 
     /** Returns the key of an actor's data. File-based plugins store data per node; other plugins share it. */

@@ -118,13 +118,13 @@ final class SimulatedQueries implements Queries {
                 : new EventEnvelope(offset, event.persistenceId(), event.sequenceNr(), event.payload());
     }
 
-    /** Returns an event after the adapters of the write journal, which is the default journal unless one is named. */
+    /** Applies the event adapters of the journal that {@code write-plugin} names, or else of the default journal. */
     private List<PersistentRepr> read(StoredEvent event) {
         String journal = config.hasPath("write-plugin") ? config.getString("write-plugin") : "";
         return event.read(system, Persistence.get(system).adaptersFor(journal));
     }
 
-    /** Returns the offset of an event. Cassandra's plugin has UUIDs; here their time is the event's position. */
+    /** Returns the offset of an event. For Cassandra's plugin, it is a UUID whose timestamp is the event's position. */
     private Offset offset(int position) {
         return config.getString("class").contains("Cassandra")
                 ? Offset.timeBasedUUID(new UUID((long) position << Integer.SIZE | TIME_UUID, Long.MIN_VALUE))

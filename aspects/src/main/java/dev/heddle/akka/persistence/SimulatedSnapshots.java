@@ -54,7 +54,7 @@ final class SimulatedSnapshots extends AddressRef {
             sender.tell(load(request), this);
         } else if (message instanceof SaveSnapshot request) {
             SnapshotMetadata given = request.metadata();
-            // Unlike the constructor, copy keeps the metadata of a replica, which older versions do not have.
+            // Use copy, because it keeps a replica's metadata and also exists in versions without such metadata.
             SnapshotMetadata metadata =
                     given.copy(given.persistenceId(), given.sequenceNr(), ClockCalls.currentTimeMillis());
             request("save snapshot " + metadata.sequenceNr(), sender, () -> {

@@ -57,7 +57,7 @@ final class ActorSystems {
         return clustered == null ? null : configurations.get(clustered.name()).results();
     }
 
-    /** Returns the text before the names of a system's actors. It is empty for the first system of the process. */
+    /** Returns the prefix for the names of a system's actors. It is empty for the first system of the process. */
     String prefix(String systemName) {
         return configurations.size() < 2 || configurations.keySet().iterator().next().equals(systemName)
                 ? ""

@@ -16,7 +16,10 @@ import java.util.Objects;
 /** The part of a node that outlives its processes: its files, and the configurations that they have used. */
 final class Machine {
 
-    /** The number of configurations that are kept. An application may put a new value into each. */
+    /**
+     * The number of configurations that are kept. The limit is needed because an application may have a different
+     * configuration at each start.
+     */
     private static final int MAX_CONFIGS = 8;
 
     final Node node;

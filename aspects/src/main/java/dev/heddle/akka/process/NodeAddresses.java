@@ -16,14 +16,15 @@ import java.util.stream.Stream;
 /**
  * The addresses of the actor systems in one execution.
  *
- * <p>A system keeps the address that it configures. It gets another one if it leaves the host to its machine, or if
- * another node has the same address, as happens if all nodes read the same file. It then takes the address of a seed
- * node or, if there is none left for it, has the name of its node as its host.
+ * <p>A system keeps the address that it configures. It gets another address if it configures no host, or if another
+ * node has the same address, as happens if all nodes read the same file. It then takes the address of a seed node or,
+ * if no seed is left for it, uses the name of its node as its host. The members of a cluster of identical nodes always
+ * get their addresses in this way.
  */
 final class NodeAddresses {
 
     private static final int PORT = 2551;
-    /** The time for which a node waits to see if a seed's address belongs to another node, and its steps. */
+    /** The longest wait for another node to claim a seed's address, and the interval between the checks. */
     private static final long PATIENCE_MILLIS = 2_000;
     private static final long POLL_MILLIS = 250;
 
@@ -31,7 +32,7 @@ final class NodeAddresses {
     private final boolean identical;
     private final TcpNetwork tcp;
     private final Map<Address, Node> owners = new LinkedHashMap<>();
-    /** The address that each node's first member of a cluster has configured. Further members are no seeds. */
+    /** The address that each node's first clustered system has configured. Only that system can become a seed. */
     private final Map<Node, Address> firstConfigured = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<Address, List<Runnable>> awaited = new HashMap<>();
@@ -74,7 +75,10 @@ final class NodeAddresses {
         return new Address(address.protocol(), address.system(), address.host().get(), port);
     }
 
-    /** Returns the seed that names a node, or else the seed with the node's index, or else the node's own name. */
+    /**
+     * Returns the seed whose host is the node's name, or else the seed with the node's index, or else an address whose
+     * host is the node's name.
+     */
     private Address substitute(Node node, List<Address> seeds, Address configured) {
         Stream<Address> named = seeds.stream().filter(seed -> seed.host().get().equals(node.name()));
         Stream<Address> numbered = seeds.stream().skip(node.index()).limit(1)

@@ -171,14 +171,15 @@ final class NodeHost extends ActorHost
         return starting;
     }
 
-    /** Returns true if all nodes run the same code. Otherwise this one may be a client that does its work and ends. */
+    /** Returns true if all nodes run the same code. Otherwise this node may be a client that does its work and ends. */
     boolean hasIdenticalPeers() {
         return environment.definition().hasIdenticalNodes();
     }
 
     /**
      * Returns true if the process has nothing left to do: its node has left the cluster, or all its actor systems have
-     * terminated and the main method cannot start another.
+     * terminated and either the main method has returned or the process was asked to end. Ignores the application's
+     * other threads.
      */
     boolean hasEnded() {
         List<ActorSystemImpl> running = systems.running();
@@ -231,7 +232,7 @@ final class NodeHost extends ActorHost
         return nameOf(nameAt(address), "", path);
     }
 
-    /** @param prefix the text that tells the actor's system from the others in its process */
+    /** @param prefix the text that distinguishes the actor's system from the others in its process */
     private static String nameOf(String owner, String prefix, String path) {
         if (path.startsWith(ClientRef.PATH)) {
             return Event.nodeOf(path.substring(ClientRef.PATH.length()));

@@ -163,7 +163,10 @@ final class NodeWire {
             }
         }
 
-        /** Keeps a message to an address that no node has yet. A cluster may have fewer nodes than seeds. */
+        /**
+         * Keeps a message until a node claims its address. An address that stays unclaimed is reported unless it is a
+         * seed's, because a cluster may have fewer nodes than seeds.
+         */
         private void keep(Address unknown, Runnable send) {
             long deadline = port.nowNanos() + GIVE_UP_NANOS;
             addresses.whenClaimed(unknown, () -> {

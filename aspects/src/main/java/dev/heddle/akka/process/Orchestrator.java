@@ -91,7 +91,10 @@ final class Orchestrator {
         });
     }
 
-    /** Returns true if none of the nodes before this one belongs to its cluster, or may still turn out to. */
+    /**
+     * Returns true if no node with a lower index is in the same cluster. A node that is down, or has not created an
+     * actor system yet, counts as being in it.
+     */
     private boolean isFirst(NodeHost node) {
         return nodes.subList(0, node.machine.node.index()).stream().noneMatch(
                 other -> other == null || other.system() == null && other.isStarting() || isInSameCluster(node, other));

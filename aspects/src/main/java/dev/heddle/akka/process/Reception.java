@@ -74,9 +74,9 @@ final class Reception {
     }
 
     /**
-     * Takes commands from now on, beginning with those that have waited.
+     * Accepts commands from now on, beginning with those that have waited.
      *
-     * @param chosen the actor for commands that name none; null for the guardian
+     * @param chosen the actor for commands without a path; null for the guardian
      */
     void open(ActorRef chosen) {
         entry = chosen;
@@ -155,7 +155,7 @@ final class Reception {
                 .toList();
     }
 
-    /** Lets the client try again, because the application may still be starting. */
+    /** Tries the command again after a second, because the application may still be starting. */
     private void retry(Command command, String receiver) {
         if (port.faultFree() && port.nowNanos() - command.sinceNanos > PATIENCE_NANOS) {
             throw HookError.wrong("the command " + command.arrived.text(), "needs " + receiver + ", but "

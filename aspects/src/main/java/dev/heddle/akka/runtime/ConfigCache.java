@@ -42,7 +42,8 @@ public final class ConfigCache {
     /**
      * Returns the environment variables of the calling thread's process.
      *
-     * @param overrides true for the variables that begin with {@code CONFIG_FORCE_}, as the settings that they name
+     * @param overrides true to return only the settings that the variables with the prefix {@code CONFIG_FORCE_}
+     *     override
      */
     public static ConfigObject environment(boolean overrides) {
         String loader = overrides ? "loadEnvVariablesOverrides" : "loadEnvVariables";

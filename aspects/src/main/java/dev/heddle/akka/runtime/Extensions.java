@@ -11,7 +11,7 @@ public final class Extensions {
     private Extensions() {}
 
     /**
-     * Refuses an extension that cannot be simulated, while the stack still shows who needs it.
+     * Refuses an extension that cannot be simulated, while the stack still shows its caller.
      *
      * @param shared true if several nodes share the actor system, so that its sockets would belong to none of them
      */

@@ -40,7 +40,7 @@ public final class DatabaseAdvice {
                 : null;
     }
 
-    /** Returns the simulated journal behind a read journal of the application, or null if that is a real one. */
+    /** Returns the simulated queries of a read journal, or null if the read journal is not simulated. */
     public static Queries queries(Object readJournal) {
         return ActorHost.current() instanceof Host host ? host.database().readJournals().get(readJournal) : null;
     }

@@ -64,7 +64,7 @@ public final class ServiceCalls implements ServiceContext {
         cleanups.computeIfAbsent(Activity.owner().node(), node -> new ArrayList<>()).add(cleanup);
     }
 
-    /** Makes H2's databases in memory one service of all nodes. */
+    /** Lets all nodes share H2's in-memory databases. */
     public void shareH2() {
         sharesH2 = true;
         jvm.shareStatics("org.h2.");

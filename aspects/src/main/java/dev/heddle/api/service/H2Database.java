@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * An embedded H2 as the database that all nodes share. H2 must be on the class path.
  *
  * <p>The application connects to {@link #url} with its usual pool. Each statement, each commit and each result is an
- * event. The fault {@code slow-service} delays it, and the fault {@code service} breaks the connection instead. A crash
- * rolls back the open transactions of its node.
+ * event. The fault {@code slow-service} delays such an event, and the fault {@code service} breaks the connection
+ * instead. A crash rolls back the open transactions of its node.
  */
 public final class H2Database implements Service<Map<String, List<List<Object>>>> {
 

@@ -19,8 +19,9 @@ import java.util.function.Supplier;
 /**
  * A simulated HTTP server outside of the nodes. The application calls it with its real client.
  *
- * <p>Each request and each response is an event. The fault {@code slow-service} delays it. The fault {@code service}
- * resets the connection instead, either before the service has seen the request or after it has carried it out.
+ * <p>Each request and each response is an event. The fault {@code slow-service} delays such an event. The fault
+ * {@code service} resets the connection instead, either before the service has seen the request or after it has carried
+ * it out.
  *
  * @param <S> the handler, which holds the state of the service
  */

@@ -16,14 +16,15 @@ import java.util.function.UnaryOperator;
  * Failure of a call to an external service or a database. A service may have carried out the call; a database has
  * stored nothing.
  *
- * <p>The fault has two forms. A {@link ThrowFault} fails the call that is due now. In a system whose calls are few
- * among its events, that moment is rarely hit, so this record fails one of the node's next calls, whenever it happens.
+ * <p>The fault has two forms. A {@link ThrowFault} fails the call that is due now. A search rarely hits that moment if
+ * calls are a small share of all events. So this record marks one of the node's next calls in advance, and that call
+ * fails whenever it happens.
  *
  * @param call the number of the failing request or answer, where 1 is the next
  */
 public record ServiceFault(String node, int call) implements NodeAction {
 
-    /** The highest number of a call that a search fails. */
+    /** The highest value of {@code call} that a search chooses. */
     private static final int MAX_CALL = 8;
 
     private static final Move NOW = new Move("service", 0.01, 1) {

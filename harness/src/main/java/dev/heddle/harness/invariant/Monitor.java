@@ -27,7 +27,7 @@ public interface Monitor {
         return List.of();
     }
 
-    /** Returns the values that the property reads now, as texts by their names. Explanations follow their changes. */
+    /** Returns the values that the property reads now, as texts by their names. Explanations show how they change. */
     default Map<String, String> readings(Cluster cluster) {
         return Map.of();
     }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * <p>Within a node, messages between two actors stay in order and are never lost. Between nodes, a {@code fifo} network
  * keeps the order and loses the messages in flight when a connection breaks. A {@code udp} network keeps no order, and
  * messages to a node that is down or over a cut link wait. {@linkplain Message#isRetransmitted Retransmitted} messages
- * wait at a cut link too, and are lost only if the cut lasts long.
+ * wait at a cut link too, and are lost only if the cut lasts more than ten seconds.
  */
 public final class Network {
     /** The state of a link. A cut link can be healed, a severed link cannot. */

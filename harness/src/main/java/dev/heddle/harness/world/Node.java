@@ -90,7 +90,10 @@ public final class Node {
         handle = adaptersOwn;
     }
 
-    /** Returns the number of the next request to or answer from a service that fails, from 1; 0 if none does. */
+    /**
+     * Returns the position of the failing exchange among the node's next requests to and answers from services, where 1
+     * is the next. Returns 0 if none will fail.
+     */
     public int failingCall() {
         return failingCall;
     }

@@ -67,7 +67,10 @@ public final class Connection {
         return node;
     }
 
-    /** Returns the sender of this end's segments. Each connection has its own, so connections overtake each other. */
+    /**
+     * Returns the endpoint that sends this end's segments. Each connection has its own endpoint, so the segments of
+     * different connections can overtake each other.
+     */
     Endpoint endpoint() {
         return port.endpoint(node, node.name() + "/tcp-" + local.getPort() + "-" + remote.getPort());
     }
@@ -200,7 +203,7 @@ public final class Connection {
         }
     }
 
-    /** Lets all further reads report the end of the data. */
+    /** Discards the bytes that have arrived, and makes reads report the end of the data instead of waiting. */
     void endInput() {
         takeBytes();
         change(() -> inputEnded = true);
@@ -243,7 +246,7 @@ public final class Connection {
         }
     }
 
-    /** Returns true if neither end will hear from the other again. */
+    /** Returns true if this end is closed or reset. */
     boolean isOver() {
         return reset || closed;
     }

@@ -37,7 +37,7 @@ final class Segment extends Message {
         arrives.run();
     }
 
-    /** TCP discards duplicates, so the copy has no effect. */
+    /** Returns a copy that has no effect, because TCP discards duplicates. */
     @Override
     protected Message copy() {
         return new Segment(sender, kind, new byte[0], () -> {});
@@ -60,7 +60,7 @@ final class Segment extends Message {
         }
     }
 
-    /** Only requests and responses are shown in explanations. */
+    /** Returns true unless the segment begins an HTTP request or response. Explanations show only those. */
     @Override
     public boolean isInternal() {
         return httpLine == null;

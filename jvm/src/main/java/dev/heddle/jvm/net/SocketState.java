@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** The state of a socket, which is a listener or a connection. The JDK's two interfaces for sockets both rest on it. */
+/** The state of a socket, which is a listener or a connection. Sockets and channels both use this class. */
 final class SocketState {
 
     final SocketOwner host;

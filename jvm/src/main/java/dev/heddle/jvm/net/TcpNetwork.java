@@ -92,7 +92,7 @@ public final class TcpNetwork {
 
     // ---- listening ----
 
-    /** Returns a port that nobody has asked for. */
+    /** Returns the next ephemeral port. */
     public int freePort() {
         return FIRST_FREE_PORT + freePorts++ % FREE_PORTS;
     }
@@ -124,8 +124,8 @@ public final class TcpNetwork {
     /**
      * Lets an external service accept connections.
      *
-     * @param host a name, or an address in numbers
-     * @param accepts gets the service's end of each new connection; null if the service refuses all
+     * @param host a host name or an IP address
+     * @param accepts gets the service's end of each new connection; null to refuse all connections
      */
     public void listen(String host, int portNumber, Consumer<Connection> accepts) {
         InetAddress address = host.matches("localhost|[0-9.]+")

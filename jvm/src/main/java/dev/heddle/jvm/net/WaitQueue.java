@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 /** The threads that wait until a socket or a selector changes. */
 public interface WaitQueue {
 
-    /** The timeout of a wait that has none. */
+    /** The value that stands for no timeout. */
     long FOREVER = Long.MAX_VALUE;
 
     /**

@@ -12,12 +12,12 @@ import java.util.List;
  */
 record Change(int step, String node, String name, String before, String after) {
 
-    /** Returns this change followed by a later one of the same value. */
+    /** Merges this change with a later change of the same field. */
     Change then(Change later) {
         return new Change(later.step, node, name, before, later.after);
     }
 
-    /** Returns the difference in words. Of two lists, it names only the elements that differ. */
+    /** Returns the difference in words. For lists, names only the elements that differ. */
     String words() {
         if (!isList(after) || before != null && !isList(before)) {
             return before == null ? after : before + " -> " + after;

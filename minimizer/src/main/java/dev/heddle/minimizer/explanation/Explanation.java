@@ -45,7 +45,7 @@ public final class Explanation {
     /** The number of leading and trailing steps of a fair end to show. */
     private static final int FAIR_END_HEAD = 30;
     private static final int FAIR_END_TAIL = 10;
-    /** The number of lines up to which an execution in simulated time is told step by step. */
+    /** The largest number of lines in which an execution in simulated time is explained step by step. */
     private static final int MAX_STEPWISE_LINES = 40;
     private static final int MAX_LINE_LENGTH = 400;
 
@@ -73,7 +73,7 @@ public final class Explanation {
     }
 
     /**
-     * Tells a long execution in simulated time as an {@link Incident}, and not step by step.
+     * Replaces the steps by the story of an {@link Incident} if the execution is long and in simulated time.
      *
      * @param target returns a target on which the schedule can be replayed; not called for a short execution
      * @param invariants the ids of the invariants to check

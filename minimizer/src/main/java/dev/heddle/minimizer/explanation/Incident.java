@@ -34,9 +34,10 @@ import java.util.stream.Stream;
 /**
  * The story of a long execution in at most fifteen lines: the interventions, what they changed, and the violation.
  *
- * <p>Candidates are chosen by cause. A change counts if it is missing from the same execution without its faults, or if
- * it is the last change of something that the property read. A step counts if the actor that failed took it, or if it
- * set a timer that led to the violation. If there are too many candidates, rare changes win over frequent ones.
+ * <p>The lines are chosen from the changes and steps that may have caused the violation. A change counts if it is
+ * missing from the same execution without its faults, or if it is the last change of something that the property read.
+ * A step counts if the actor that failed took it, or if it set a timer that led to the exception. If there are too many
+ * lines, rare changes are preferred to frequent ones.
  */
 public final class Incident {
 
@@ -46,10 +47,10 @@ public final class Incident {
     /** A timer that fires more often than this is periodic. */
     private static final int PERIODIC = 5;
 
-    /** The reasons to tell a fact, the strongest first. */
+    /** The reasons to include a fact, the strongest first. */
     private enum Reason { INTERVENTION, EXCEPTION, LAST_CHANGE, CULPRIT, EFFECT, ANSWER, WARNING }
 
-    /** @param rivals the number of facts of the same kind */
+    /** @param rivals the number of changes of the same field; a fact with fewer is preferred */
     private record Fact(int step, String text, Reason reason, long rivals) {}
 
     private final ExecutionRecord execution;
@@ -133,7 +134,9 @@ public final class Incident {
         return change.node() + " " + change.name() + " " + change.words();
     }
 
-    /** Adds the steps that led to an exception: those of the failing actor, and those that set a fatal timer. */
+    /**
+     * Adds the steps that led to an exception: those of the failing actor, and those that set a timer which led to it.
+     */
     private void addCauses() {
         int last = steps.size() - 1;
         if (steps.get(last).output().uncaught() == null) {
@@ -209,7 +212,10 @@ public final class Incident {
                 .toList();
     }
 
-    /** Returns the number of effects between the last intervention and a step. The first effects explain the others. */
+    /**
+     * Returns the number of effects between the last intervention and a step. Earlier effects are preferred, because
+     * they explain the later ones.
+     */
     private int effectsBefore(int step) {
         int intervention = IntStream.rangeClosed(0, step).filter(this::isIntervention).max().orElse(0);
         return (int) facts.stream()

@@ -19,11 +19,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How much a find in simulated time depends on chance, measured by running variants of its schedule.
+ * A measure of how much a find in simulated time depends on chance, taken by running variants of its schedule.
  *
  * @param reruns the number of executions behind each count
  * @param moments the reruns that differ from the find only in the latencies after a step, in the order of the steps
- * @param windows a sentence for each of the last gaps between two interventions, with the lengths that fail
+ * @param windows one sentence for each of the last gaps between two interventions, with the number of failures for each
+ *     length of the gap
  */
 public record Odds(int reruns, List<Moment> moments, List<String> windows) {
     private static final int MAX_GAPS = 3;
@@ -47,7 +48,7 @@ public record Odds(int reruns, List<Moment> moments, List<String> windows) {
                         .filter(Objects::nonNull).toList());
     }
 
-    /** Returns the first moment from which all reruns fail, and the windows. */
+    /** Returns a sentence about the first step after which all reruns fail, followed by the windows. */
     public List<String> lines() {
         int certain = moments.size();
         while (certain > 0 && moments.get(certain - 1).failures == reruns) {
@@ -72,7 +73,10 @@ public record Odds(int reruns, List<Moment> moments, List<String> windows) {
             }).count();
         }
 
-        /** Describes the gaps before an event that still fail with other seeds. Returns null if it has no gap. */
+        /**
+         * Varies the time between an event and the event before it, and describes how many reruns fail for each length.
+         * Returns null if that time is below a millisecond.
+         */
         String window(int index) {
             List<Event> events = schedule.events();
             long gap = events.get(index).atNanos() - events.get(index - 1).atNanos();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Replaces the texts of commands by simpler ones. A text is used at most as often as in the execution that was found,
- * because the scenario may never repeat it.
+ * because the scenario's clients might never send it more often.
  */
 final class CommandTexts extends ListPass {
 

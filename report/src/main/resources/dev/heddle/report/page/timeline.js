@@ -104,7 +104,7 @@ class Timeline {
     this.#marks(execution.onLane[index].map(number => execution.step(number)), story, track);
   }
 
-  /** Returns what a node is after a step, in its own view, and the members that it cannot reach. */
+  /** Returns a node's status after a step, in its own view, and the members that it cannot reach. */
   #status(index, step) {
     if (!this.execution.up(index, step)) { return "not running"; }
     const name = this.execution.lanes[index].name;

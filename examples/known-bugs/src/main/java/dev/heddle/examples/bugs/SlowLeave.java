@@ -15,8 +15,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A node that leaves slowly shuts down the nodes that stay.
  *
- * <p>While it leaves, the node reports another one as unreachable, so the cluster cannot remove it. Its own cluster
- * then stops, and quarantines all members. It tells them so when they send it a message, and they shut down.
+ * <p>While it leaves, the node reports another one as unreachable, so the cluster cannot remove it. The node's cluster
+ * extension then stops, and quarantines all members. When a member sends the node a message, it learns of its
+ * quarantine and shuts down.
  */
 final class SlowLeave {
 

@@ -6,7 +6,7 @@ import org.opendaylight.mdsal.eos.dom.api.DOMEntity;
 import org.opendaylight.mdsal.eos.dom.api.DOMEntityOwnershipService;
 import org.opendaylight.yangtools.concepts.Registration;
 
-/** An application that applies for a device, and believes what the ownership service tells it. */
+/** An actor that registers as a candidate for a device, and records if the ownership service makes it the owner. */
 final class DeviceCandidate extends AbstractActor {
 
     private static final DOMEntity DEVICE = new DOMEntity("device", "a");

@@ -4,7 +4,10 @@ import dev.heddle.api.Scenario;
 import java.time.Duration;
 import java.util.List;
 
-/** Three controllers apply for a device and give it up. In the end, it has an owner only if it has a candidate. */
+/**
+ * A scenario in which three controllers register and unregister as candidates for a device. In the end, the device must
+ * have one owner if it has a candidate, and no owner otherwise.
+ */
 final class OwnershipScenario {
 
     private OwnershipScenario() {}
