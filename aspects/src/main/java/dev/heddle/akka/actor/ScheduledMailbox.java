@@ -14,8 +14,8 @@ import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Executor;
 
 /**
@@ -29,7 +29,7 @@ public final class ScheduledMailbox extends Job {
     private final Nodes nodes;
     private final Port port;
     /** The messages that have a record, in the order of their arrival. */
-    private final List<Entry> entries = new ArrayList<>();
+    private final Deque<Entry> entries = new ArrayDeque<>(1);
     /** The real mailbox while Akka has scheduled it to run, otherwise null. */
     private Mailbox mailbox;
     private DispatcherThreads threads;
@@ -90,10 +90,8 @@ public final class ScheduledMailbox extends Job {
      */
     boolean overtake(Envelope envelope, Pending pending) {
         boolean overtakes = isReady() && !port.isTimeSimulated() && task == null && overtaking == null
-                && !entries.isEmpty() && Queues.isPlain(mailbox);
-        for (int i = 0; i < entries.size() && overtakes; i++) {
-            overtakes = pending.serial() < entries.get(i).serialLimit;
-        }
+                && !entries.isEmpty() && Queues.isPlain(mailbox)
+                && entries.stream().allMatch(entry -> pending.serial() < entry.serialLimit);
         if (overtakes) {
             overtaking = new Entry(envelope, pending, 0);
             update();
@@ -161,9 +159,9 @@ public final class ScheduledMailbox extends Job {
     }
 
     private Entry entryOf(Envelope envelope) {
-        for (int i = 0; i < entries.size(); i++) {
-            if (entries.get(i).envelope == envelope) {
-                return entries.get(i);
+        for (Entry entry : entries) {
+            if (entry.envelope == envelope) {
+                return entry;
             }
         }
         return null;

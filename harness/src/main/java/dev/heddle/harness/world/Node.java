@@ -18,6 +18,7 @@ public final class Node {
     /** The time until which the node handles nothing. */
     long pausedUntilNanos;
     boolean wasPaused;
+    boolean wasDelayed;
     /** The additional time of the next call to a database or service. */
     long slowCallNanos;
     /** The start and the end of the period in which, without a break, some work has waited for a thread. */
@@ -49,6 +50,11 @@ public final class Node {
     /** Returns true if the node has been paused since its last start. */
     public boolean wasPaused() {
         return wasPaused;
+    }
+
+    /** Returns true if a fault has paused the node since its last start, or delayed a message to or from it. */
+    public boolean wasSlow() {
+        return wasPaused || wasDelayed;
     }
 
     /** Returns the number of starts: 0 before the boot, 1 after it. */
@@ -138,6 +144,7 @@ public final class Node {
         handle = null;
         pausedUntilNanos = 0;
         wasPaused = false;
+        wasDelayed = false;
         slowCallNanos = 0;
         failingCall = 0;
         busyUntilNanos = 0;
@@ -153,6 +160,7 @@ public final class Node {
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
         wasPaused = false;
+        wasDelayed = false;
         // Counter 0 is free, because the node's random numbers start at 1.
         tearing = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();

@@ -160,6 +160,8 @@ public final class SimulatedTime extends TimeModel {
 
     /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
+        from.wasDelayed |= from != to;
+        to.wasDelayed |= from != to;
         link(from, to).delayNanos = nanos;
     }
 
@@ -291,8 +293,11 @@ public final class SimulatedTime extends TimeModel {
         for (int i = 0; i < network.activeCount() && !due; i++) {
             due = network.active(i).get(0).dueNanos <= nanos && counts.test(network.active(i).get(0));
         }
-        for (int i = 0; i < timers.size() && !due; i++) {
-            due = timers.get(i).dueNanos <= nanos && counts.test(timers.get(i));
+        for (Timer timer : timers.byDueTime()) {
+            if (due || timer.dueNanos > nanos) {
+                break;
+            }
+            due = counts.test(timer);
         }
         return due;
     }
@@ -306,6 +311,7 @@ public final class SimulatedTime extends TimeModel {
         } else if (!timer.isExact()) {
             timer.dueNanos += waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
         }
+        timers.schedule(timer);
         if (firstTimer != null && firstTimer.armed()) {
             firstTimer = (Timer) earlier(firstTimer, timer);
         }
@@ -372,8 +378,12 @@ public final class SimulatedTime extends TimeModel {
     public Pending firstTimer() {
         if (firstTimer == null || !firstTimer.armed()) {
             firstTimer = null;
-            for (int i = 0; i < timers.size(); i++) {
-                firstTimer = (Timer) earlier(firstTimer, timers.get(i));
+            // A later timer comes first only if the nodes of the earlier ones are paused.
+            for (Timer timer : timers.byDueTime()) {
+                firstTimer = (Timer) earlier(firstTimer, timer);
+                if (dueNanos(timer) == timer.dueNanos) {
+                    break;
+                }
             }
         }
         return firstTimer;

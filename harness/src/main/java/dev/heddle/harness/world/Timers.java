@@ -2,11 +2,16 @@ package dev.heddle.harness.world;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /** The armed timers. Their order is the same in every run, but has no meaning. */
 final class Timers {
     private Timer[] armed = new Timer[32];
     private int size;
+    /** The armed timers in the order in which they are due. It is empty unless time is simulated. */
+    private final NavigableSet<Timer> byDueTime = new TreeSet<>((a, b) ->
+            a.dueNanos != b.dueNanos ? Long.compare(a.dueNanos, b.dueNanos) : Long.compare(a.serial, b.serial));
 
     int size() {
         return size;
@@ -28,6 +33,16 @@ final class Timers {
         armed[size++] = timer;
     }
 
+    /** Records that an armed timer has got its due time, which must not change while it is armed. */
+    void schedule(Timer timer) {
+        byDueTime.add(timer);
+    }
+
+    /** Returns the {@linkplain #schedule scheduled} timers, the one that is due first at the beginning. */
+    Iterable<Timer> byDueTime() {
+        return byDueTime;
+    }
+
     void remove(Timer timer) {
         Timer last = armed[--size];
         armed[size] = null;
@@ -36,6 +51,7 @@ final class Timers {
             last.index = timer.index;
         }
         timer.index = -1;
+        byDueTime.remove(timer);
     }
 
     void removeAll(Node node) {
