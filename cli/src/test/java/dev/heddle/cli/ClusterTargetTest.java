@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The target {@code cluster}, which tests the settings of a cluster. */
 class ClusterTargetTest {
@@ -51,6 +52,16 @@ class ClusterTargetTest {
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         List<String> story = Files.readAllLines(trace).stream().filter(line -> line.matches("# \\d.*")).toList();
         assertTrue(story.size() < 15 && story.toString().contains(decision), story.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause n3 40s", "delay n3 -> n1 40s"})
+    void theResolverMayRemoveASlowNode(String fault) throws IOException {
+        String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
+        Path slow = Files.writeString(folder.resolve("slow.schedule"),
+                twoCrashes.substring(0, twoCrashes.indexOf("\nat ")) + "\nat 20s " + fault + "\nat 58s end\n");
+        CliRun run = heddle("replay", slow.toString());
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
     @Test

@@ -21,7 +21,7 @@ public final class ClusterView implements NodeView {
     private final List<String> runs;
     private final Supplier<List<Object>> actors;
     private final DowningDecision downing;
-    private final boolean shuttingDown;
+    private final boolean impaired;
 
     /**
      * The actors that a node runs.
@@ -32,10 +32,10 @@ public final class ClusterView implements NodeView {
     public record Running(List<String> unique, Supplier<List<Object>> states) {}
 
     /** @param downing the last decision of the node's split-brain resolver, or null */
-    public ClusterView(MemberList members, Running running, DowningDecision downing, boolean shuttingDown) {
+    public ClusterView(MemberList members, Running running, DowningDecision downing, boolean impaired) {
         this.members = members;
         this.downing = downing;
-        this.shuttingDown = shuttingDown;
+        this.impaired = impaired;
         runs = running.unique();
         actors = running.states();
     }
@@ -44,9 +44,9 @@ public final class ClusterView implements NodeView {
         return downing;
     }
 
-    /** Returns true if the node is shutting down, whatever the reason. */
-    boolean isShuttingDown() {
-        return shuttingDown;
+    /** Returns true if the node is shutting down, or has been so slow that the resolver may remove it. */
+    boolean isImpaired() {
+        return impaired;
     }
 
     List<String> runs() {

@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 /**
  * Checks that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority} promises.
  *
- * <p>A majority is healthy if none of its nodes has ever failed, all links between them have always worked, and each
- * other node was always reached by all of them or by none. The resolver may remove nodes that only some others reach.
- * It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
+ * <p>A majority is healthy if none of its nodes has failed or been slow, all links between them have always worked, and
+ * each other node was always reached by all of them or by none. The resolver may remove nodes that only some others
+ * reach. It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
  */
 public record MajoritySurvives(String id) implements Invariant {
     /** The resolver's decision to remove all nodes of an unstable cluster. */
@@ -47,24 +47,33 @@ public record MajoritySurvives(String id) implements Invariant {
                 nodes[acted].downing = downing;
                 violation = downing.decision().equals(UNSTABLE) ? null : judge(cluster, acted, downing);
             }
-            observe(cluster);
+            observe(cluster, acted);
             return violation;
         }
 
-        private void observe(Cluster cluster) {
-            for (int a = 0; a < nodes.length; a++) {
-                ClusterView view = (ClusterView) cluster.view(a);
-                nodes[a].failed |= view == null ? nodes[a].started : view.isShuttingDown();
-                nodes[a].started |= view != null;
-                for (int b = 0; b < nodes.length; b++) {
-                    if (isCut(cluster, a, b)) {
-                        apart[a][b] = true;
-                        apart[b][a] = true;
-                        for (int c = 0; c < nodes.length; c++) {
-                            boolean reached = c != a && !isCut(cluster, a, c);
-                            apart[b][c] |= reached;
-                            apart[c][b] |= reached;
-                        }
+        private void observe(Cluster cluster, int acted) {
+            for (int node = 0; node < nodes.length; node++) {
+                if (acted < 0 || acted == node) {
+                    ClusterView view = (ClusterView) cluster.view(node);
+                    nodes[node].failed |= view == null ? nodes[node].started : view.isImpaired();
+                    nodes[node].started |= view != null;
+                }
+                // Links change only in steps in which no node acts.
+                if (acted < 0) {
+                    observeLinks(cluster, node);
+                }
+            }
+        }
+
+        private void observeLinks(Cluster cluster, int a) {
+            for (int b = 0; b < nodes.length; b++) {
+                if (isCut(cluster, a, b)) {
+                    apart[a][b] = true;
+                    apart[b][a] = true;
+                    for (int c = 0; c < nodes.length; c++) {
+                        boolean reached = c != a && !isCut(cluster, a, c);
+                        apart[b][c] |= reached;
+                        apart[c][b] |= reached;
                     }
                 }
             }

@@ -178,13 +178,12 @@ final class NodeHost extends ActorHost
 
     /**
      * Returns true if the process has nothing left to do: its node has left the cluster, or all its actor systems have
-     * terminated and either the main method has returned or the process was asked to end. Ignores the application's
-     * other threads.
+     * terminated, and it was asked to end or has no threads left that keep a JVM alive.
      */
     boolean hasEnded() {
         List<ActorSystemImpl> running = systems.running();
         return systems.clustered() != null && !running.contains(systems.clustered())
-                || running.isEmpty() && system() != null && (isSignaled || !starting);
+                || running.isEmpty() && system() != null && (isSignaled || !starting && !process.hasThreads());
     }
 
     /** Records an actor that the application started with {@code systemActorOf}. */
@@ -271,10 +270,10 @@ final class NodeHost extends ActorHost
                 unique.add(running.unique);
             }
         }
-        boolean shuttingDown = systems.clustered() != null
+        boolean impaired = machine.node.wasSlow() || systems.clustered() != null
                 && CoordinatedShutdown.get(systems.clustered()).getShutdownReason().isPresent();
         return new ClusterView(members(), new ClusterView.Running(unique,
-                () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, shuttingDown);
+                () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, impaired);
     }
 
     private static Object stateOf(Running running) {
