@@ -1,12 +1,16 @@
 package dev.heddle.aspects;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
+import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.runtime.ConfigCache;
 import dev.heddle.akka.runtime.GlobalContext;
 import dev.heddle.loading.Advises;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Advice on objects that Scala and Typesafe Config create once for the whole JVM. */
+/** Advice on the static state of Scala, Akka and Typesafe Config, and on work that each actor system repeats. */
 public aspect StaticCaches {
     @Advises(value = "scala.concurrent.ExecutionContext$", method = "global")
     Object around() : execution(* scala.concurrent.ExecutionContext*.global()) {
@@ -34,5 +38,35 @@ public aspect StaticCaches {
             execution(Config com.typesafe.config.impl.ConfigImpl.computeCachedConfig(..))
             && args(loader, name, compute) {
         return ConfigCache.get(loader, name, compute);
+    }
+
+    /** Replaces the counters of Scala objects. Their fields are static only from Scala 2.13 on. */
+    @Advises(value = "akka.stream.impl.SeqActorNameImpl", method = {}, optional = true, countersIn = "akka.")
+    Object around() : get(static AtomicInteger akka..*.*) || get(static AtomicLong akka..*.*)
+            || (get(AtomicInteger *) || get(AtomicLong *)) && hasCounters() {
+        return ActorHost.counters().copyOf((Number) proceed());
+    }
+
+    /** The classes whose counters are no static fields. */
+    pointcut hasCounters() : within(akka..SeqActorNameImp*) || within(akka..ActorTestKit*)
+            || within(akka.cluster.ddata..*Timestamp*) || within(akka.event.*Unsubscriber*) || within(akka..PoolId*)
+            || within(akka.persistence.Eventsourced*) || within(akka..CurrentTime*) || within(akka..*WriterIdentity*)
+            || within(akka.testkit.TestActorRef*) || within(akka.testkit.TestKit*);
+
+    /** Each actor system checks all its settings against the defaults, although most of them are the defaults. */
+    @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "checkValidObject", optional = true)
+    void around(Object reference, Object value) :
+            execution(void com.typesafe.config.impl.SimpleConfig.checkValidObject(..)) && args(*, reference, value, *) {
+        if (reference != value) {
+            proceed(reference, value);
+        }
+    }
+
+    /** Each actor system also merges its settings with the defaults, which they contain already. */
+    @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "mergedWithObject", optional = true)
+    Object around(ConfigObject own, Object fallback) :
+            execution(* com.typesafe.config.impl.SimpleConfigObject.mergedWithObject(..)) && this(own)
+            && args(fallback) {
+        return own == fallback && own.toConfig().isResolved() ? own : proceed(own, fallback);
     }
 }

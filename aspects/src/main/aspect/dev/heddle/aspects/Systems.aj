@@ -14,10 +14,10 @@ import dev.heddle.akka.runtime.Extensions;
 import dev.heddle.akka.runtime.Manifests;
 import dev.heddle.akka.shared.SharedAdvice;
 import dev.heddle.loading.Advises;
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.util.function.Supplier;
+import java.util.jar.Manifest;
 
 /** Advice on the start and the end of an actor system, and on the actors that Akka creates for itself. */
 public aspect Systems {
@@ -38,9 +38,14 @@ public aspect Systems {
     }
 
     @Advises(value = "akka.util.ManifestInfo", method = "openStream")
-    InputStream around(URL manifest) throws IOException :
+    InputStream around(URL manifest) :
             call(InputStream URL.openStream()) && target(manifest) && within(akka.util.ManifestInfo) {
         return Manifests.open(manifest);
+    }
+
+    @Advises(value = "akka.util.ManifestInfo", method = "<init>")
+    Manifest around(InputStream in) : call(Manifest.new(InputStream)) && args(in) && within(akka.util.ManifestInfo) {
+        return Manifests.parse(in);
     }
 
     /** Also advises {@code finalTerminate}, because coordinated shutdown calls it directly. */

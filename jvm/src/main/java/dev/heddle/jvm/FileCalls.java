@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
 
 /** The interceptions that redirect the JDK's file operations to the {@link NodeFiles} of the calling node. */
 public final class FileCalls {
 
     private static final String FILE = "java.io.File.";
+    private static final String PROVIDER = "sun.nio.fs.UnixFileSystemProvider.";
     private static final Charset NAMES = Charset.forName(System.getProperty("sun.jnu.encoding"));
 
     private FileCalls() {}
@@ -65,15 +67,41 @@ public final class FileCalls {
         return locate(path.toString().isEmpty() ? "." : path.toString()).getBytes(NAMES);
     }
 
-    @Intercept.BeforeBody("sun.nio.fs.UnixFileSystemProvider.newDirectoryStream?")
+    /** Also called before a deletion, which must fail if the real folder has entries. */
+    @Intercept.BeforeBody({PROVIDER + "newDirectoryStream?", PROVIDER + "implDelete?"})
     public static void beforeListing(Object provider, Path folder) {
-        NodeFiles files = files();
-        if (files != null) {
-            SimulatedJvm.outside(() -> {
-                files.beforeListing(folder);
-                return null;
-            });
+        if (hasOwnFiles()) {
+            outside(NodeFiles::beforeListing, folder);
         }
+    }
+
+    @Intercept.BeforeBody(FILE + "delete")
+    public static void beforeDeleting(File file) {
+        if (hasOwnFiles()) {
+            outside(NodeFiles::beforeListing, file.toPath());
+        }
+    }
+
+    @Intercept.BeforeBody(PROVIDER + "move?")
+    public static void beforeMoving(Object provider, Path source) {
+        if (hasOwnFiles()) {
+            outside(NodeFiles::beforeMoving, source);
+        }
+    }
+
+    @Intercept.BeforeBody(FILE + "renameTo")
+    public static void beforeRenaming(File source) {
+        if (hasOwnFiles()) {
+            outside(NodeFiles::beforeMoving, source.toPath());
+        }
+    }
+
+    private static void outside(BiConsumer<NodeFiles, Path> action, Path path) {
+        NodeFiles files = files();
+        SimulatedJvm.outside(() -> {
+            action.accept(files, path);
+            return null;
+        });
     }
 
     /** Creates the file among the node's own files. The JDK's method would bypass {@link #locate(File)}. */

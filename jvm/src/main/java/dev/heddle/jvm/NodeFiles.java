@@ -3,13 +3,16 @@ package dev.heddle.jvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
  *
  * <p>The node sees the files of the real machine, under their real names. When it first touches a file, it gets a copy
  * in a temporary folder, and from then on it reads and writes that copy. The JDK's folder, the system's device folders
- * and existing jars are not copied, so a write to them changes the real file.
+ * and the jars of the class path are not copied, because they are large and applications only read them.
  */
 public final class NodeFiles {
 
@@ -26,10 +29,18 @@ public final class NodeFiles {
             .map(Path::of).toList();
     private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
+    private final Set<Path> classPath = new HashSet<>();
     /** The real paths that the node has touched. Their copies may have been deleted since. */
     private final Set<Path> touched = new HashSet<>();
     /** The folder with the copies, or null before the first one is needed. */
     private Path root;
+
+    /** @param loader the loader of the application's classes */
+    public NodeFiles(ClassLoader loader) {
+        SimulatedJvm.outside(() -> loader.resources(JarFile.MANIFEST_NAME).toList()).stream()
+                .filter(url -> url.toString().startsWith("jar:file:"))
+                .forEach(url -> classPath.add(Path.of(URI.create(url.getPath().split("!/")[0])).normalize()));
+    }
 
     /** Returns the path that the node uses in place of a real path. Must be called outside of the simulation. */
     Path locate(Path wanted) {
@@ -47,7 +58,7 @@ public final class NodeFiles {
 
     private boolean isShared(Path real) {
         return root != null && real.startsWith(root) || SHARED.stream().anyMatch(real::startsWith)
-                || real.toString().endsWith(".jar") && !touched.contains(real) && Files.exists(real);
+                || classPath.contains(real);
     }
 
     private Path copy(Path real) throws IOException {
@@ -64,7 +75,7 @@ public final class NodeFiles {
 
     /** Copies the entries of a folder before the node lists it. The machine's temporary folder counts as empty. */
     void beforeListing(Path folder) {
-        Path real = folder.toAbsolutePath().normalize();
+        Path real = original(folder);
         File[] entries = real.equals(TEMPORARY) || isShared(real) ? null : real.toFile().listFiles();
         for (File entry : entries == null ? new File[0] : entries) {
             if (!isShared(entry.toPath())) {
@@ -73,6 +84,22 @@ public final class NodeFiles {
                 link(locate(real).resolve(entry.getName()), entry.toPath());
             }
         }
+    }
+
+    /** Copies everything below a folder before the node moves it. */
+    void beforeMoving(Path folder) {
+        Path real = original(folder);
+        if (Files.isDirectory(real, LinkOption.NOFOLLOW_LINKS) && !real.equals(TEMPORARY)) {
+            beforeListing(real);
+            Stream.ofNullable(real.toFile().listFiles()).flatMap(Stream::of).map(File::toPath)
+                    .forEach(this::beforeMoving);
+        }
+    }
+
+    /** Returns the real path for a path that may have been {@linkplain #locate located} already. */
+    private Path original(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        return root != null && absolute.startsWith(root) ? root.getRoot().resolve(root.relativize(absolute)) : absolute;
     }
 
     private static void link(Path link, Path jar) {

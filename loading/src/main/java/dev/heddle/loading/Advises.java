@@ -23,4 +23,10 @@ public @interface Advises {
      * implements such an interface. {@link #value} and {@link #method} are then empty.
      */
     String implementing() default "";
+
+    /** A prefix of class names. The advice also applies in each Scala object there that has an atomic number. */
+    String countersIn() default "";
+
+    /** True if a class path is usable without the advice, for example because the advice only saves time. */
+    boolean optional() default false;
 }

@@ -3,7 +3,10 @@ package dev.heddle.loading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,9 +17,15 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** The places in which the aspects apply, as their {@link Advises} annotations list them. */
 final class JoinPoints {
+    private static final Set<String> COUNTERS =
+            Set.of(AtomicInteger.class.descriptorString(), AtomicLong.class.descriptorString());
+
     private final List<JoinPoint> all = new ArrayList<>();
+    private final List<JoinPoint> required = new ArrayList<>();
     /** The values of {@link Advises#implementing}, with slashes. */
     private final List<String> interfaces = new ArrayList<>();
+    /** The values of {@link Advises#countersIn}, with slashes. */
+    private final List<String> withCounters = new ArrayList<>();
 
     /**
      * One piece of advice in one class, or in the classes whose names have a common prefix.
@@ -48,10 +57,14 @@ final class JoinPoints {
                 .filter(annotation -> annotation.desc.equals(Advises.class.descriptorString())).findFirst()
                 .orElseThrow(() -> new IllegalStateException("some advice of " + aspect.name + " lacks @Advises"));
         values(advises, "implementing").forEach(prefix -> interfaces.add(prefix.replace('.', '/')));
+        values(advises, "countersIn").forEach(prefix -> withCounters.add(prefix.replace('.', '/')));
         List<String> marker = values(advises, "ifPresent");
         for (String name : values(advises, "value")) {
             all.add(new JoinPoint(advice.name, name.replace('.', '/').replace("*", ""), name.endsWith("*"),
                     values(advises, "method"), marker.isEmpty() ? null : marker.get(0).replace('.', '/')));
+            if (!values(advises, "optional").contains("true")) {
+                required.add(all.get(all.size() - 1));
+            }
         }
     }
 
@@ -64,7 +77,17 @@ final class JoinPoints {
     /** Returns true if some advice applies in the class with this name, written with slashes, and these bytes. */
     boolean occurIn(String name, byte[] bytes) {
         return all.stream().anyMatch(point -> point.isIn(name)) || ClassFile.interfaces(bytes).stream()
-                .anyMatch(type -> interfaces.stream().anyMatch(type::startsWith));
+                .anyMatch(type -> interfaces.stream().anyMatch(type::startsWith))
+                || name.endsWith("$") && withCounters.stream().anyMatch(name::startsWith) && hasCounter(bytes);
+    }
+
+    private static boolean hasCounter(byte[] bytes) {
+        try {
+            return ClassFile.read(bytes, COUNTERS::contains).mentionsMarker();
+        } catch (IllegalArgumentException invalid) {
+            // The rewriter reports the class.
+            return false;
+        }
     }
 
     /**
@@ -76,7 +99,7 @@ final class JoinPoints {
     void requireAll(ClassPath classPath, Function<String, byte[]> woven, String remedy) {
         NavigableSet<String> names = classPath.classNames().map(name -> name.replace('.', '/'))
                 .collect(Collectors.toCollection(TreeSet::new));
-        for (JoinPoint point : all) {
+        for (JoinPoint point : required) {
             String neighbor = neighbor(point, names);
             if (neighbor != null) {
                 List<byte[]> classes = names.tailSet(point.type).stream().takeWhile(point::isIn).map(woven).toList();

@@ -8,6 +8,7 @@ import akka.actor.Cell;
 import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
 import dev.heddle.akka.persistence.PersistenceMessages;
+import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.Pending;
@@ -24,7 +25,11 @@ import java.util.function.UnaryOperator;
  * the nodes of a scenario either share one system, or each has its own.
  */
 public abstract class ActorHost implements ScheduledMailbox.Nodes {
+    /** The counters for code that runs in no process, such as the scenario's method. */
+    private static final StaticCounters OUTSIDE = new StaticCounters();
+
     protected final Port port;
+    private final StaticCounters counters = new StaticCounters();
     private final SimulatedJvm jvm;
     private final Texts texts;
     private final UnaryOperator<Object> snapshots = this::snapshot;
@@ -49,6 +54,11 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     /** Returns true if the calling thread runs a scenario, for which Heddle replaces loggers and plugins. */
     public static boolean runsScenario() {
         return current() != null && !current().runsTests();
+    }
+
+    /** Returns the running process's copies of Akka's static counters. */
+    public static StaticCounters counters() {
+        return current() == null ? OUTSIDE : current().counters;
     }
 
     /** Returns true for existing tests, which decide for themselves what counts as a failure. */

@@ -23,7 +23,7 @@ final class Machine {
     private static final int MAX_CONFIGS = 8;
 
     final Node node;
-    final NodeFiles files = new NodeFiles();
+    final NodeFiles files;
     /** The durable distributed data, by store and key. */
     final Map<String, Map<String, Object>> durableData = new HashMap<>();
 
@@ -73,8 +73,9 @@ final class Machine {
         }
     }
 
-    Machine(Node node, Config overrides) {
+    Machine(Node node, Config overrides, ClassLoader loader) {
         this.node = node;
+        files = new NodeFiles(loader);
         this.overrides = overrides;
     }
 

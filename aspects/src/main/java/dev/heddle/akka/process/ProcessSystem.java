@@ -3,7 +3,6 @@ package dev.heddle.akka.process;
 import akka.actor.ActorSystemImpl;
 import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.persistence.Database;
-import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.scenario.DefinedScenario;
 import dev.heddle.akka.scenario.ScenarioSystem;
 import dev.heddle.akka.service.ServiceCalls;
@@ -52,11 +51,10 @@ public final class ProcessSystem extends ScenarioSystem {
         }
         orchestrator = new Orchestrator(world, hosts);
         for (Node node : world.nodes()) {
-            machines.add(new Machine(node, scenario.config()));
+            machines.add(new Machine(node, scenario.config(), scenario.loader()));
             hosts.add(null);
         }
         addresses = newAddresses();
-        observe(StaticCounters::reset);
     }
 
     private NodeAddresses newAddresses() {
@@ -132,7 +130,6 @@ public final class ProcessSystem extends ScenarioSystem {
         database.clear();
         machines.forEach(Machine::reset);
         jvm.reset(newStatics(world::seed, false));
-        StaticCounters.reset();
     }
 
     @Override

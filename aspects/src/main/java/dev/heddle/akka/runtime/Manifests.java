@@ -1,7 +1,7 @@
 package dev.heddle.akka.runtime;
 
+import dev.heddle.jvm.SimulatedJvm;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -10,33 +10,42 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Manifest;
 
 /**
- * A cache of the versions in the manifests of jars. Each actor system reads all manifests when it starts, to check that
- * its modules have the same version.
+ * A cache of the manifests of jars. Each actor system reads all manifests when it starts, to check that its modules
+ * have the same version.
  */
 public final class Manifests {
-    private static final Map<String, byte[]> BY_URL = new ConcurrentHashMap<>();
+    private static final Map<String, Manifest> BY_URL = new ConcurrentHashMap<>();
+
+    /** An empty stream that stands for a manifest. */
+    private static final class Parsed extends ByteArrayInputStream {
+        final Manifest manifest;
+
+        Parsed(Manifest manifest) {
+            super(new byte[0]);
+            this.manifest = manifest;
+        }
+    }
 
     private Manifests() {}
 
-    /** Returns a manifest without its long lists of packages and files. */
-    public static InputStream open(URL url) throws IOException {
-        byte[] known = BY_URL.get(url.toString());
-        if (known == null) {
-            known = shortened(url);
-            BY_URL.put(url.toString(), known);
-        }
-        return new ByteArrayInputStream(known);
+    /** Returns a stream for {@link #parse}. */
+    public static InputStream open(URL url) {
+        return new Parsed(SimulatedJvm.outside(() -> BY_URL.computeIfAbsent(url.toString(), unknown -> read(url))));
     }
 
-    private static byte[] shortened(URL url) throws IOException {
+    /** Returns the manifest of a stream from {@link #open}. It must not be changed. */
+    public static Manifest parse(InputStream opened) {
+        return ((Parsed) opened).manifest;
+    }
+
+    private static Manifest read(URL url) {
         try (InputStream in = url.openStream()) {
             Manifest manifest = new Manifest(in);
             manifest.getEntries().clear();
-            manifest.getMainAttributes().keySet()
-                    .removeIf(name -> !name.toString().matches("(Manifest|Implementation|Bundle)-.*"));
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            manifest.write(out);
-            return out.toByteArray();
+            return manifest;
+        } catch (IOException unreadable) {
+            // Akka goes on without the version of such a jar.
+            return new Manifest();
         }
     }
 }

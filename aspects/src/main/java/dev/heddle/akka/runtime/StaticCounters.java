@@ -1,82 +1,43 @@
 package dev.heddle.akka.runtime;
 
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The static counters of Akka's modules whose values are part of messages or of the names of a node's actors. Every
- * execution starts with the same values, or a replay would differ from the recorded execution.
+ * One process's copies of Akka's static counters, whose values are part of messages and of the names of actors. Akka's
+ * own counters never change, so each execution starts with the same values, and workers can share Akka's classes.
  */
 public final class StaticCounters {
-    /** The Scala objects that hold counters. */
-    private static final List<String> OWNERS = List.of(
-            "akka.actor.testkit.typed.scaladsl.ActorTestKit$",
-            "akka.cluster.ddata.VersionVector$Timestamp$",
-            "akka.event.ActorClassificationUnsubscriber$",
-            "akka.event.EventStreamUnsubscriber$",
-            "akka.http.impl.engine.client.PoolId$",
-            "akka.persistence.Eventsourced$",
-            "akka.persistence.testkit.internal.CurrentTime$",
-            "akka.persistence.typed.internal.EventSourcedBehaviorImpl$WriterIdentity$",
-            "akka.stream.impl.StreamSupervisor$",
-            "akka.testkit.TestActorRef$",
-            "akka.testkit.TestKit$");
+    /** Pairs of an original and its copy. A map would give the originals identity hashes. */
+    private final List<Copy> copies = new ArrayList<>();
 
-    /** The counters that are on the class path, found before the first execution. */
-    private static final List<Counter> COUNTERS = new ArrayList<>();
-
-    static {
-        for (String owner : OWNERS) {
-            try {
-                collect(Class.forName(owner).getField("MODULE$").get(null));
-            } catch (ClassNotFoundException absent) {
-                // The application does not use this module, or uses a version without this counter.
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot read the counters of " + owner, e);
-            }
+    private record Copy(Number original, Number value) {
+        static Copy of(Number original, Number from) {
+            return from instanceof AtomicInteger
+                    ? new Copy(original, new AtomicInteger(from.intValue()))
+                    : new Copy(original, new AtomicLong(from.longValue()));
         }
     }
 
-    private StaticCounters() {}
-
-    /** Finds an object's counters by the types of its fields, because field names differ between Scala versions. */
-    private static void collect(Object owner) throws IllegalAccessException {
-        for (Field field : owner.getClass().getDeclaredFields()) {
-            if (field.getType() == AtomicInteger.class || field.getType() == AtomicLong.class) {
-                field.setAccessible(true);
-                COUNTERS.add(new Counter((Number) field.get(owner)));
-            } else if (field.getType().getSimpleName().startsWith("SeqActorName")) {
-                field.setAccessible(true);
-                collect(field.get(owner));
+    /** Returns the copy of an {@link AtomicInteger} or an {@link AtomicLong}. */
+    public synchronized Number copyOf(Number original) {
+        for (Copy copy : copies) {
+            if (copy.original == original) {
+                return copy.value;
             }
         }
-    }
-
-    /** Gives all counters their initial values. */
-    public static void reset() {
-        COUNTERS.forEach(Counter::reset);
+        copies.add(Copy.of(original, original));
+        return copies.get(copies.size() - 1).value;
     }
 
     /** Returns an action that gives all counters the values that they have now. */
-    public static Runnable snapshot() {
-        List<Counter> now = COUNTERS.stream().map(counter -> new Counter(counter.value())).toList();
-        return () -> now.forEach(Counter::reset);
-    }
-
-    private record Counter(Number value, long initial) {
-        Counter(Number value) {
-            this(value, value.longValue());
-        }
-
-        void reset() {
-            if (value instanceof AtomicInteger number) {
-                number.set((int) initial);
-            } else {
-                ((AtomicLong) value).set(initial);
-            }
-        }
+    public Runnable snapshot() {
+        List<Copy> now = copies.stream().map(copy -> Copy.of(copy.original, copy.value)).toList();
+        return () -> {
+            copies.clear();
+            now.forEach(copy -> copies.add(Copy.of(copy.original, copy.value)));
+        };
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
 import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.actor.ClientRef;
@@ -14,7 +15,6 @@ import dev.heddle.akka.actor.Receiver;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.internal.Hooks;
 import dev.heddle.akka.persistence.PersistentActors;
-import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.scenario.DefinedScenario;
 import dev.heddle.akka.scenario.ScenarioSystem;
 import dev.heddle.harness.disk.PowerLoss;
@@ -58,12 +58,11 @@ public final class SharedSystem extends ScenarioSystem {
         nodes.clear();
         jvm.reset(newStatics(() -> 0, false));
         jvm.observe(() -> {
-            StaticCounters.reset();
             host.started(newSystem());
             jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
             ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, new HashMap<>());
             world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
-            resetCounters = StaticCounters.snapshot();
+            resetCounters = jvm.background().call(null, () -> ActorHost.counters().snapshot());
             return null;
         });
     }

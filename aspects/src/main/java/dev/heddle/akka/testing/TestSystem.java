@@ -1,6 +1,5 @@
 package dev.heddle.akka.testing;
 
-import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.Quantity;
@@ -59,7 +58,6 @@ final class TestSystem implements TargetSystem {
         this.world = world;
         world.deviations().enable();
         jvm = new SimulatedJvm(world, program.loader(), initial);
-        observe(StaticCounters::reset);
     }
 
     @Override
@@ -183,7 +181,6 @@ final class TestSystem implements TargetSystem {
     @Override
     public void reset() {
         jvm.reset(initial);
-        StaticCounters.reset();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.suite.TestSource;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +21,13 @@ import java.util.stream.Stream;
 public final class Catalog {
     /** An empty cluster, which runs with the user's own configuration and libraries. */
     private static final String CLUSTER = "cluster";
+    private static final String EMPTY_CLUSTER = "dev.heddle.api.EmptyCluster";
 
     /**
-     * The classes of the bundled examples, or null before their first use. All targets and workers of this process
-     * share these classes, because the examples have no static state.
+     * The classes of the bundled targets that have been used, by the name of their folder. All targets and workers of
+     * this process share these classes, because the bundled targets have no static state.
      */
-    private static TargetClassPath examples;
+    private static final Map<String, TargetClassPath> OPENED = new HashMap<>();
 
     private final Map<String, Supplier<TargetFactory>> bundled;
 
@@ -62,9 +64,11 @@ public final class Catalog {
      *     runs with the Akka or Pekko that it finds there
      */
     public TargetSource open(String name, List<Path> classPath) {
-        if (name.equals(CLUSTER)) {
-            return new ScenarioSource("dev.heddle.api.EmptyCluster",
-                    classPath.isEmpty() ? bundledCluster() : classPath);
+        if (name.equals(CLUSTER) && classPath.isEmpty()) {
+            TargetFactory factory = bundled(CLUSTER, EMPTY_CLUSTER);
+            return () -> factory;
+        } else if (name.equals(CLUSTER)) {
+            return new ScenarioSource(EMPTY_CLUSTER, classPath);
         }
         if (bundled.containsKey(name)) {
             if (!classPath.isEmpty()) {
@@ -85,21 +89,14 @@ public final class Catalog {
                 + "; for your own scenario, give its class name and --classpath JARS");
     }
 
-    private static synchronized TargetFactory example(String scenario) {
-        try {
-            if (examples == null) {
-                examples = TargetClassPath.open(
-                        BundledJars.unpack("examples", BundledJars.AKKA), Catalog.class.getClassLoader());
-            }
-            return ScenarioSource.factory(examples, "dev.heddle.examples." + scenario);
-        } catch (LoadingException e) {
-            throw new UsageException(e.getMessage(), e);
-        }
+    private static TargetFactory example(String scenario) {
+        return bundled("examples", "dev.heddle.examples." + scenario);
     }
 
-    private static List<Path> bundledCluster() {
+    private static synchronized TargetFactory bundled(String folder, String scenario) {
         try {
-            return BundledJars.unpack("cluster", BundledJars.AKKA);
+            return ScenarioSource.factory(OPENED.computeIfAbsent(folder, unopened -> TargetClassPath.open(
+                    BundledJars.unpack(folder, BundledJars.AKKA), Catalog.class.getClassLoader())), scenario);
         } catch (LoadingException e) {
             throw new UsageException(e.getMessage(), e);
         }
