@@ -51,7 +51,7 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
             long now = cluster.nowNanos();
-            if (now - checkedNanos < TimeUnit.SECONDS.toNanos(1)) {
+            if (scenario.application() == null || now - checkedNanos < TimeUnit.SECONDS.toNanos(1)) {
                 return null;
             }
             checkedNanos = now;

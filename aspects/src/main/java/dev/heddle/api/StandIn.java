@@ -46,10 +46,6 @@ public final class StandIn<T> implements Service<T> {
         }
     }
 
-    public Class<T> type() {
-        return type;
-    }
-
     @Override
     public void start(ServiceContext started) {
         context = started;
@@ -70,7 +66,7 @@ public final class StandIn<T> implements Service<T> {
     }
 
     /** Forgets the state of an execution. */
-    public void reset() {
+    private void reset() {
         instance = null;
     }
 

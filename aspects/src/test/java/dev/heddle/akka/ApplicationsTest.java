@@ -55,6 +55,10 @@ class ApplicationsTest {
             paths | 2s command c1 -> n1 /user/second go | second got it
             standIn | | 1; 2
             standIn | 1s fail-call n1 #1 | 2; lost
+            folders | | deleted false; moved true
+            unread | | available true; write failed
+            https | | ConnectException
+            outlives | | started
             jdkClient | | 1.08
             thread | | daemon false
             unreachable | | ConnectException

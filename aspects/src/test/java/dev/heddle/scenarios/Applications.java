@@ -50,9 +50,9 @@ final class Applications {
                     Scenario.process("n2", Applications::printsSettings, "b").property("size", "2"));
             case "sockets" -> Scenario.processes(
                     Scenario.process("n1", arguments -> serves()), Scenario.process("n2", arguments -> counts()));
-            case "database" -> Scenario.processes(1, () -> connectsTo("localhost"));
-            case "host" -> Scenario.processes(1, () -> connectsTo("db.example.com"));
-            case "unreachable" -> Scenario.processes(1, () -> connectsTo("db.example.com"))
+            case "database" -> Scenario.processes(1, () -> connectsTo("localhost", 5432));
+            case "host" -> Scenario.processes(1, () -> connectsTo("db.example.com", 5432));
+            case "unreachable" -> Scenario.processes(1, () -> connectsTo("db.example.com", 5432))
                     .uses(HttpService.unreachable("tcp://db.example.com:5432"));
             case "paths" -> Scenario.processes(1, Applications::hasTwoSystems).clientsSend("/user/second", rng -> "go");
             case "jdkClient" -> Scenario.processes(1, Applications::callsRatesAndWaitsForAKey)
@@ -61,6 +61,12 @@ final class Applications {
                 System.out.println("daemon " + Thread.currentThread().isDaemon());
                 LockSupport.park();
             }).start());
+            case "folders" -> Scenario.processes(1, Applications::changesFolders);
+            case "unread" -> Scenario.processes(
+                    Scenario.process("n1", arguments -> closesUnread()), Scenario.process("n2", arguments -> floods()));
+            case "https" -> Scenario.processes(1, () -> connectsTo("api.example.com", 443))
+                    .uses(HttpService.unreachable("https://api.example.com"));
+            case "outlives" -> Scenario.processes(1, Applications::outlivesItsSystem);
             case "standIn" -> usesStandIn(2);
             default -> throw new IllegalArgumentException("no such case");
         };
@@ -109,9 +115,9 @@ final class Applications {
         ActorSystem.create();
     }
 
-    private static void connectsTo(String host) {
+    private static void connectsTo(String host, int port) {
         try {
-            new Socket(host, 5432).close();
+            new Socket(host, port).close();
         } catch (IOException e) {
             System.out.println(e.getClass().getSimpleName());
         }
@@ -148,5 +154,36 @@ final class Applications {
             counter.client().next().whenComplete((number, lost) -> System.out.println(lost == null ? number : "lost"));
             ActorSystem.create();
         });
+    }
+
+    private static void changesFolders() throws Exception {
+        System.out.println("deleted " + new File("src/test").delete());
+        Files.move(Path.of("src", "main"), Path.of("src", "moved"));
+        System.out.println("moved " + Files.exists(Path.of("src/moved/java/dev/heddle/api/Scenario.java")));
+        Thread.sleep(Long.MAX_VALUE);
+    }
+
+    private static void closesUnread() throws Exception {
+        try (ServerSocket server = new ServerSocket(9000); Socket socket = server.accept()) {
+            Thread.sleep(5_000);
+            System.out.println("available " + (socket.getInputStream().available() > 0));
+        }
+        Thread.sleep(Long.MAX_VALUE);
+    }
+
+    private static void floods() throws Exception {
+        Thread.sleep(2_000);
+        try (Socket socket = new Socket("n1", 9000)) {
+            socket.getOutputStream().write(new byte[1_000_000]);
+        } catch (SocketException e) {
+            System.out.println("write failed");
+        }
+        Thread.sleep(Long.MAX_VALUE);
+    }
+
+    private static void outlivesItsSystem() {
+        System.out.println("started");
+        new Thread(LockSupport::park).start();
+        ActorSystem.create("temporary").terminate();
     }
 }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketImplFactory;
 import java.net.UnknownHostException;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
 
 /** The interceptions that redirect the JDK's sockets and host names to the {@link TcpNetwork} of the simulation. */
 public final class SocketCalls {
@@ -22,10 +23,14 @@ public final class SocketCalls {
 
     private static SocketOwner caller() {
         SimulatedThread thread = SimulatedThread.current();
-        if (thread == null || thread.process.node() == null) {
+        if (Carrier.current().initializers > 0) {
+            // An initializer of Akka's test kit tries which addresses it can bind. It belongs to no execution.
+            SimulatedProcess observed = SimulatedProcess.current();
+            return new ProcessSockets(observed, new TcpNetwork(observed.jvm.port, List.of()));
+        } else if (thread == null || thread.process.node() == null) {
             throw OutsideCalls.refusal("opened a socket outside of a node", "open it in the code of a node");
         }
-        return new ProcessHost(thread.process);
+        return new ProcessSockets(thread.process, thread.process.jvm.tcp());
     }
 
     @Intercept.Body("java.nio.channels.spi.SelectorProvider.provider")
@@ -75,15 +80,10 @@ public final class SocketCalls {
 
     @Intercept.Body("java.net.InetAddress.getHostFromNameService")
     public static String hostName(InetAddress address) {
-        return address.isLoopbackAddress() ? LOCALHOST : address.getHostAddress();
+        return address.equals(InetAddress.getLoopbackAddress()) ? LOCALHOST : address.getHostAddress();
     }
 
-    private record ProcessHost(SimulatedProcess process) implements SocketOwner {
-
-        @Override
-        public TcpNetwork network() {
-            return process.jvm.tcp();
-        }
+    private record ProcessSockets(SimulatedProcess process, TcpNetwork network) implements SocketOwner {
 
         @Override
         public Node node() {

@@ -40,14 +40,19 @@ public record HttpMessage(String firstLine, Map<String, String> headers, byte[] 
         return new String(body, StandardCharsets.UTF_8);
     }
 
-    /** Returns the bytes to send, with the length of the body in a header. */
+    /** Returns the bytes to send. */
     public byte[] bytes() {
+        byte[] head = head();
+        return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+    }
+
+    /** Returns the bytes before the body, with the length of the body in a header. */
+    public byte[] head() {
         StringBuilder head = new StringBuilder(firstLine).append("\r\n");
         headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
         if (!headers.containsKey(CONTENT_LENGTH)) {
             head.append(CONTENT_LENGTH).append(": ").append(body.length).append("\r\n");
         }
-        byte[] start = head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(start.length + body.length).put(start).put(body).array();
+        return head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 }

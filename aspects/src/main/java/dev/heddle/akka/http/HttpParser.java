@@ -10,6 +10,8 @@ public final class HttpParser {
 
     private static final String LINE_END = "\r\n";
     private static final Pattern WITHOUT_BODY = Pattern.compile("HTTP/\\S+ (1..|204|304)\\b.*");
+    /** A response such as "100 Continue", after which the final one follows. */
+    private static final Pattern INTERIM = Pattern.compile("HTTP/\\S+ 10[023]\\b.*");
 
     /** The bytes that belong to no complete message yet, one in each character. */
     private final StringBuilder input = new StringBuilder();
@@ -48,7 +50,9 @@ public final class HttpParser {
             return null;
         }
         input.delete(0, end);
-        return new HttpMessage(lines.get(0), headers, body.toString().getBytes(StandardCharsets.ISO_8859_1));
+        return INTERIM.matcher(lines.get(0)).matches()
+                ? next()
+                : new HttpMessage(lines.get(0), headers, body.toString().getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Returns the position after the body, or -1 if the body is incomplete. */

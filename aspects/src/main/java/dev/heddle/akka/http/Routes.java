@@ -24,7 +24,7 @@ public final class Routes {
     public static CompletionStage<HttpMessage> respond(Object route, String url, HttpMessage request) {
         ActorSystem system = ActorHost.current().system();
         HttpRequest converted = HttpRequest.create(URI.create(url).resolve(request.word(1)).toString())
-                .withMethod(HttpMethods.lookup(request.word(0)).orElseThrow());
+                .withMethod(HttpMethods.lookup(request.word(0)).orElseThrow()).withEntity(request.body());
         for (Map.Entry<String, String> header : request.headers().entrySet()) {
             converted = header.getKey().equalsIgnoreCase("Content-Type")
                     ? converted.withEntity(ContentTypes.parse(header.getValue()), request.body())

@@ -24,7 +24,8 @@ public final class Internals {
     public static <T> T read(Object object, Class<T> type) {
         Field field = Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
                 .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
-                .filter(candidate -> candidate.getType() == type).findFirst().orElseThrow();
+                .filter(candidate -> candidate.getType() == type).findFirst()
+                .orElseThrow(() -> new IllegalStateException(object.getClass() + " has no field of " + type));
         return type.cast(read(object, field));
     }
 

@@ -47,6 +47,12 @@ public interface DatabaseAccess {
         return files ? node() + " " + persistenceId : persistenceId;
     }
 
+    /** Returns false for an event in the files of another node. */
+    default boolean sees(StoredEvent event) {
+        String persistenceId = event.envelope().persistenceId();
+        return event.key().equals(persistenceId) || event.key().equals(node() + " " + persistenceId);
+    }
+
     /** Reports a request that the simulated database does not know, and returns the error that ends the caller. */
     static Error unknown(String plugin, String request) {
         return SimulatedThread.current().refuse("sent the simulated " + plugin + " a request that it does not know: "

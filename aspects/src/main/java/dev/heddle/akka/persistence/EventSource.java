@@ -77,7 +77,7 @@ final class EventSource {
             List<Object> elements = new ArrayList<>();
             while (!ended && offset < database.database().lastOffset()) {
                 StoredEvent event = database.database().eventAt((int) ++offset);
-                if (event != null) {
+                if (event != null && database.sees(event)) {
                     elements.addAll(selection.elements(event, (int) offset));
                     ended = selection.isLast(event);
                 }

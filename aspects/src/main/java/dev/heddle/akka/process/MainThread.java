@@ -54,8 +54,8 @@ final class MainThread {
         }
         boolean idle = host.system() == null && !host.process.hasThreads();
         if (idle && port.faultFree() && host.hasIdenticalPeers()) {
-            throw HookError.wrong("the application on " + host.name(), "has ended: it started no actor system and no"
-                    + " thread" + recentOutput("; "));
+            throw HookError.wrong("the application on " + host.name(), "has ended: it started no actor system, and no"
+                    + " thread other than daemons" + recentOutput("; "));
         }
         host.hasStarted();
         host.wire.listen();

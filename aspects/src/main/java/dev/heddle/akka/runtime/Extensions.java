@@ -22,7 +22,7 @@ public final class Extensions {
                     "put the connection behind an interface, and give the actors an implementation that answers from"
                             + " memory");
         } else if (shared && TCP.contains(id.getClass().getName())) {
-            throw thread.refuse("used the extension for TCP, but the nodes of this scenario share one actor system",
+            throw thread.refuse("used TCP or DNS, but the nodes of this scenario share one actor system",
                     "create the scenario with Scenario.processes, where TCP is simulated");
         }
     }

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 final class Loopback {
 
     /** The time for which Artery keeps messages to an address at which nobody listens. */
-    private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final BiFunction<ActorSystem, String, Endpoint> endpoints;
     private final SimulatedProcess process;
@@ -68,7 +68,7 @@ final class Loopback {
     }
 
     private boolean isLost(Early message) {
-        return !message.from.isOpen() || port.nowNanos() - message.sentNanos > HANDSHAKE_NANOS;
+        return !message.from.isOpen() || port.nowNanos() - message.sentNanos > GIVE_UP_NANOS;
     }
 
     private Listener listenerAt(Address address) {

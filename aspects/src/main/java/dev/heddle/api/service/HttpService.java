@@ -27,7 +27,8 @@ import java.util.function.Supplier;
  */
 public final class HttpService<S> implements Service<S> {
 
-    private static final int DEFAULT_PORT = 80;
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
     private final URI url;
     private final Supplier<S> factory;
@@ -78,8 +79,12 @@ public final class HttpService<S> implements Service<S> {
     @Override
     public void start(ServiceContext context) {
         state = factory.get();
-        context.listen(url.getHost(), url.getPort() < 0 ? DEFAULT_PORT : url.getPort(),
+        context.listen(url.getHost(), port(),
                 responses == null ? null : connection -> new Exchanges(context, connection).read());
+    }
+
+    private int port() {
+        return url.getPort() >= 0 ? url.getPort() : "https".equals(url.getScheme()) ? HTTPS_PORT : HTTP_PORT;
     }
 
     @Override
@@ -119,10 +124,11 @@ public final class HttpService<S> implements Service<S> {
 
         private void handle(HttpMessage request) {
             String target = request.word(0) + " " + url.getHost() + request.word(1);
+            boolean head = request.word(0).equals("HEAD");
             context.transmit(target)
                     .thenCompose(arrived -> responses.apply(state, request))
                     .thenCompose(response -> context.transmit("HTTP " + response.word(1) + " for " + target)
-                            .thenRun(() -> connection.writeAll(response.bytes())))
+                            .thenRun(() -> connection.writeAll(head ? response.head() : response.bytes())))
                     .whenComplete((sent, failure) -> {
                         busy = false;
                         if (failure == null) {

@@ -222,7 +222,10 @@ public final class Connection {
         if (!closed) {
             closed = true;
             if (established) {
+                // A writer that waits for room goes on, and its next bytes reset the connection.
+                takeBytes();
                 endOutput();
+                peer.onChange.run();
             } else {
                 abort();
             }

@@ -115,6 +115,11 @@ final class SimulatedSocketImpl extends SocketImpl {
                 await(() -> length == 0 || state.connection.isReadable(), timeoutMillis, "Read");
                 return state.connection.read(ByteBuffer.wrap(bytes, offset, length));
             }
+
+            @Override
+            public int available() {
+                return SimulatedSocketImpl.this.available();
+            }
         };
     }
 
