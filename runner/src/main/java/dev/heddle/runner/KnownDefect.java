@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.fault.Pause;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
@@ -9,9 +10,11 @@ import dev.heddle.harness.world.At;
 import dev.heddle.minimizer.EventShape;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,9 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
     /** The time for which a healed link is still reported as broken. */
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final String AFTER = " after ";
+    private static final Set<String> OF_CLUSTERS =
+            Set.of("one-singleton", "one-entity", "majority-survives", "available", "reunited");
     private static final List<KnownDefect> ALL = List.of(
             new KnownDefect("two-crashes", "^majority-survives.*DownIndirectlyConnected",
                     events -> count(events, "crash") > 1 && count(events, "crash") == faults(events).count(),
@@ -37,6 +43,10 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
                     "update the next node 20 s after the last one has left"),
             new KnownDefect("second-failure", "^one-(singleton|entity)", KnownDefect::cutsSoonAfterHeal,
                     "use the resolver strategy lease-majority"),
+            new KnownDefect("long-pause", "^one-(singleton|entity)",
+                    events -> faults(events).anyMatch(event -> At.plain(event) instanceof Pause pause
+                            && TimeUnit.MILLISECONDS.toNanos(pause.millis()) > 2 * DECISION_NANOS),
+                    "give singletons and shards a lease, or avoid pauses of more than 40 s"),
             new KnownDefect("stopped-receptionist", "eceptionist.* threw .*IllegalStateException: Watch",
                     events -> true, "subscribe with a message adapter, not with the actor that has registered"),
             new KnownDefect("stale-store-answer", "ClassCastException.*RememberEntitiesShardStore",
@@ -51,16 +61,30 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
                 && defect.faults.test(schedule.events())).findFirst();
     }
 
-    /** Returns a text that is equal for finds with the same cause: the id of a known defect, or else their shape. */
+    /**
+     * Returns a text that is equal for finds with the same cause: the id of a known defect, or else their shape. Many
+     * defects violate a property of a cluster in the same way, so such a shape is followed by the kinds of fault.
+     */
     static String causeOf(Find find) {
-        return find.outcome() instanceof Outcome.Violated violated
-                ? of(violated.violation(), find.schedule()).map(KnownDefect::id).orElse(find.shape())
-                : find.shape();
+        if (!(find.outcome() instanceof Outcome.Violated violated)) {
+            return find.shape();
+        }
+        String kinds = faults(find.schedule().events()).filter(event -> !is(event, "heal|recover"))
+                .map(event -> is(event, "cut") ? "partition" : verb(event)).distinct().sorted()
+                .collect(Collectors.joining(", "));
+        boolean general = OF_CLUSTERS.contains(violated.violation().invariant()) && !kinds.isEmpty();
+        return of(violated.violation(), find.schedule()).map(KnownDefect::id)
+                .orElse(general ? find.shape() + AFTER + kinds : find.shape());
+    }
+
+    /** Returns true if a line of {@code --accept} covers a cause. A shape alone covers all kinds of fault. */
+    static boolean covers(String line, String cause) {
+        return cause.equals(line) || cause.startsWith(line + AFTER);
     }
 
     public String line() {
-        return "this has the signs of '" + id + "', a known defect of Akka and Pekko, not of your application"
-                + " (docs/finds.md); remedy: " + remedy;
+        return "this has the signs of '" + id + "', a known defect of Akka and Pekko, so your application is"
+                + " probably not at fault (docs/finds.md); remedy: " + remedy;
     }
 
     private static Stream<Event> faults(List<Event> events) {
@@ -68,7 +92,11 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
     }
 
     private static boolean is(Event event, String verbs) {
-        return EventShape.kind(At.plain(event).line()).matches(verbs);
+        return verb(event).matches(verbs);
+    }
+
+    private static String verb(Event event) {
+        return EventShape.kind(At.plain(event).line());
     }
 
     private static long count(List<Event> events, String verb) {
@@ -77,10 +105,12 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
 
     private static boolean cutsSoonAfterHeal(List<Event> events) {
         List<Event> faults = faults(events).toList();
+        List<Event> cuts = faults.stream().filter(event -> !is(event, "heal")).toList();
         long endNanos = events.get(events.size() - 1).atNanos();
         return faults.stream().allMatch(event -> is(event, "cut|partition|heal")
                         && endNanos - event.atNanos() > DECISION_NANOS)
-                && faults.stream().anyMatch(heal -> is(heal, "heal") && faults.stream().anyMatch(cut -> !is(cut, "heal")
-                && Math.abs(cut.atNanos() - heal.atNanos()) < STALE_NANOS));
+                && faults.stream().filter(heal -> is(heal, "heal")).anyMatch(heal ->
+                        cuts.stream().anyMatch(first -> heal.atNanos() - first.atNanos() >= STALE_NANOS)
+                        && cuts.stream().anyMatch(next -> Math.abs(next.atNanos() - heal.atNanos()) < STALE_NANOS));
     }
 }

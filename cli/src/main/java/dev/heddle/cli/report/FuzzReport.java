@@ -157,8 +157,9 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         }
         List<String> lines = new ArrayList<>(List.of("executions  cause (a line for --accept)"));
         counts.forEach((cause, count) -> lines.add(String.format(Locale.ROOT, "%,10d  %s  (%s)", count, cause,
-                result.finds().stream().filter(find -> find.cause().equals(cause) && find.shortest() != null)
-                        .map(find -> find.shortest().getFileName().toString()).findFirst().orElse("accepted"))));
+                result.finds().stream().filter(find -> find.cause().equals(cause))
+                        .map(find -> find.shortest() == null ? "not saved" : find.shortest().getFileName().toString())
+                        .findFirst().orElse("accepted"))));
         return lines;
     }
 
