@@ -32,6 +32,10 @@ record Diagnosis(
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
             Examples alone = search(executor, test, selection.with(List.of(test)), options.seed(),
                     Math.max(FEWEST_ORDERS, options.executions()), new Examples(null, null), examples.failing);
+            if (alone.isComplete() && tally.executions == 1 && !alone.failing.order().deviations().isEmpty()) {
+                // Only the fixed order was asked for, so the failure of another order would explain the wrong thing.
+                return unexplained(executor, test, examples);
+            }
             examples = alone.isComplete() ? alone : examples;
         }
         return examples.passing == null && !tally.kept
@@ -81,7 +85,7 @@ record Diagnosis(
                     ? null
                     : Swap.between(executor.record(closest.failing(), test).steps(), passing.steps());
         }
-        List<String> lines = new ArrayList<>(Story.of(failing, test, swap));
+        List<String> lines = new ArrayList<>(Story.of(failing, test, swap, neighbors.decisive()));
         if (swap == null && neighbors.decisive() instanceof Preempt preempt) {
             lines.add("It passes if " + TestStep.name(preempt.owner()) + " is "
                     + (neighbors.failing().deviations().contains(preempt) ? "not " : "") + "preempted "

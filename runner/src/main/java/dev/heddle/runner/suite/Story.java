@@ -6,6 +6,7 @@ import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Deviations;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Postpone;
+import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
 import dev.heddle.harness.world.StepId;
 import java.util.ArrayList;
@@ -50,10 +51,13 @@ final class Story {
         last = (int) steps.stream().filter(step -> step.number() <= lastStep).count() - 1;
     }
 
-    /** @param swap the steps whose order decides the result, or null if they are unknown */
-    static List<String> of(TestExecutor.Recorded failing, String test, Swap swap) {
+    /**
+     * @param swap the steps whose order decides the result, or null if they are unknown
+     * @param deciding the deviation that decides the result, or null if it is unknown
+     */
+    static List<String> of(TestExecutor.Recorded failing, String test, Swap swap, Event deciding) {
         Story story = new Story(failing, test);
-        story.choose(swap);
+        story.choose(swap, deciding);
         story.shown.forEach(story::tell);
         if (swap != null) {
             story.tellHowToPass(swap);
@@ -63,7 +67,7 @@ final class Story {
 
     // ---- the choice of steps ----
 
-    private void choose(Swap swap) {
+    private void choose(Swap swap, Event deciding) {
         shown.add(last);
         if (swap != null) {
             decisive = indexOf(swap.late());
@@ -75,10 +79,7 @@ final class Story {
                 showWithCause(postponed.step());
             }
         }
-        IntStream.range(0, steps.size()).filter(this::isResumption).limit(MAX_DEVIATIONS).forEach(index -> {
-            show(index);
-            show(steps.get(index).cause());
-        });
+        showPreemptions(deciding);
         showLastSendTo(shown.first());
         List<Integer> essential = List.copyOf(shown);
         int first = shown.size() == 1 ? 0 : shown.first();
@@ -87,6 +88,26 @@ final class Story {
                 .sorted(Comparator.comparing((Integer index) -> !isRelated(index, essential))
                         .thenComparing(Comparator.reverseOrder()))
                 .limit(Math.max(0, MAX_STEPS - shown.size())).toList().forEach(shown::add);
+    }
+
+    /**
+     * Shows the last preemptions. If there are many, shows only the deciding one, and the steps that overtake the
+     * preempted code.
+     */
+    private void showPreemptions(Event deciding) {
+        List<Integer> resumptions = IntStream.range(0, steps.size())
+                .filter(index -> isResumption(index) && steps.get(index).cause() <= last).boxed().toList();
+        if (resumptions.size() > MAX_DEVIATIONS && deciding instanceof Preempt preempt) {
+            resumptions = resumptions.stream().filter(index -> steps.get(index).id().owner().equals(preempt.owner())
+                    && preempt.place().equals(((Run) steps.get(index).event()).resumesAt())).toList();
+            resumptions.stream().findFirst().ifPresent(resumed -> IntStream
+                    .range(steps.get(resumed).cause() + 1, resumed).filter(this::isWorthTelling).limit(MAX_SENDS)
+                    .forEach(this::show));
+        }
+        for (int index : resumptions.subList(Math.max(0, resumptions.size() - MAX_DEVIATIONS), resumptions.size())) {
+            show(index);
+            show(steps.get(index).cause());
+        }
     }
 
     /** Shows a step if it comes before the failure, and in any case the last notable step that has led to it. */
