@@ -4,7 +4,6 @@ import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.audit.TraceComparison.Difference;
-import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
@@ -75,7 +74,7 @@ final class AuditCommand extends Subcommand {
             }
             output().heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
             Audit audit = new Audit(plan, environment().freshJvm(), childArguments());
-            IntFunction<Target> targets = HangGuard.open(opened::anotherOfAnySize);
+            IntFunction<Target> targets = opened::ofSize;
             return report(audit.run(() -> targets.apply(header.nodes())), header);
         }
     }

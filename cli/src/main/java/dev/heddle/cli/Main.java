@@ -2,10 +2,12 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.loading.BundledJars;
+import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
+import dev.heddle.runner.process.Launch;
 import java.io.FilterOutputStream;
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -65,6 +67,9 @@ public final class Main {
         List<String> all = Arrays.asList(arguments);
         Output output = new Output(environment.out(), environment.err(), all);
         environment.interrupts().lastWords(output::interrupted);
+        if (!output.quiet() && (Environment.hasTerminal() || Launch.isInBuild())) {
+            TargetClassPath.beforeWeaving(() -> output.remark("preparing a new class path; later runs start faster"));
+        }
         ErrorReporter failures = new ErrorReporter(output);
         environment.interrupts().onExit(failures::exited);
         try {

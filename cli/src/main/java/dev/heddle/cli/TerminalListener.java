@@ -42,6 +42,13 @@ final class TerminalListener implements RunListener {
     }
 
     @Override
+    public void begins(String work) {
+        if (showsProgress) {
+            draw(work);
+        }
+    }
+
+    @Override
     public void note(String message) {
         draw("");
         output.remark(message);

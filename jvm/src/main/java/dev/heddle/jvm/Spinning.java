@@ -22,11 +22,8 @@ final class Spinning {
     private static final int LONG_LOOP_PAUSES = 3;
     /** A call of {@code yield} counts as this many polls, so each call pauses the thread. */
     static final int YIELD = POLLS_PER_PAUSE;
-    /**
-     * The number of short pauses, which are as long as the polls would really take. Later pauses grow, so that a long
-     * wait needs few steps.
-     */
-    private static final int SHORT_PAUSES = 1_000;
+    /** A pause lasts one part in this many of the time that the loop has waited, so a long wait needs few steps. */
+    private static final int PRECISION = 100;
     private static final long SHORT_NANOS = 100_000;
     private static final long LONGEST_NANOS = 100_000_000;
 
@@ -41,7 +38,6 @@ final class Spinning {
     private final Map<List<String>, Integer> places = new HashMap<>();
     private int polls;
     private int pauses;
-    private long pauseNanos;
     private long pausedNanos;
     private boolean pausing;
     /** The thread's number of suspensions after its last pause. */
@@ -99,7 +95,8 @@ final class Spinning {
             throw thread.refuse("has been running in a loop for " + ENDLESS_SECONDS + " s of virtual time",
                     "end the loop, or let it wait with a sleep, a lock or a queue");
         } else if (Frames.canBePreempted(thread)) {
-            pauseNanos = ++pauses <= SHORT_PAUSES ? SHORT_NANOS : Math.min(LONGEST_NANOS, pauseNanos + pauseNanos / 10);
+            long pauseNanos = Math.max(SHORT_NANOS, Math.min(LONGEST_NANOS, pausedNanos / PRECISION));
+            pauses++;
             pausedNanos += pauseNanos;
             pausing = true;
             try {

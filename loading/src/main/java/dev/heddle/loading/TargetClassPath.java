@@ -105,6 +105,11 @@ public final class TargetClassPath implements AutoCloseable {
         return Library.on(entries) == Library.PEKKO;
     }
 
+    /** Sets the code that runs once, before the classes of a new class path are woven, which takes seconds. */
+    public static void beforeWeaving(Runnable notice) {
+        TargetClasses.BEFORE_WEAVING.set(notice);
+    }
+
     private static List<Path> jarsIn(Path folder) {
         List<Path> jars = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "*.jar")) {

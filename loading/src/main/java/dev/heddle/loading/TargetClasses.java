@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.aspectj.weaver.bcel.BcelWeaver;
@@ -30,6 +31,8 @@ final class TargetClasses {
     /** The checksums of Heddle's own jars and folders, which are computed once for each process. */
     private static final Map<Path, String> OWN_CHECKSUMS = new ConcurrentHashMap<>();
 
+    /** Runs when this process first meets jars whose classes are not in the cache. */
+    static final AtomicReference<Runnable> BEFORE_WEAVING = new AtomicReference<>(() -> {});
     /** The name of the archive entry that records that the check of {@link #checkOnce} has passed. */
     private static final String CHECKED = "-checked";
 
@@ -74,6 +77,7 @@ final class TargetClasses {
     /** Runs a check of the jars, unless it has passed for the same jars before. */
     void checkOnce(Runnable check) {
         if (ofJars.find(CHECKED) == null && ofFolders.find(CHECKED) == null) {
+            BEFORE_WEAVING.getAndSet(() -> {}).run();
             check.run();
             archiveOfJar().add(CHECKED, ClassArchive.Stored.GENERATED, new byte[0]);
         }

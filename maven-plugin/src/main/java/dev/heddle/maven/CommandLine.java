@@ -23,6 +23,8 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
     private static final List<String> OWN_FLAGS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
             "-XX:-OmitStackTraceInFastThrow",
+            // With less inlining, the optimizing compiler takes less time from the workers.
+            "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5",
             "-Dsun.stdout.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
             // Makes reports suggest "mvn heddle:replay" instead of this JVM's own command line.
             "-Dheddle.replay=" + HeddleMojo.REPLAY);

@@ -71,23 +71,25 @@ public final class Minimizer {
      */
     public Minimized run(Schedule schedule) {
         long startNanos = budget.nanos();
+        Execution start = reproduce(schedule);
+        budget.reached(start);
+        Plan plan = plans.apply(start);
+        List<Stage> stages = new ArrayList<>();
+        Execution result;
+        boolean oneMinimal;
         try (WorkerPool workers = new WorkerPool(experiments, options.jobs())) {
-            Execution start = reproduce(schedule);
-            budget.reached(start);
-            Plan plan = plans.apply(start);
             List<SearchResult> shrunk = shrink(workers, plan, start);
-            List<Stage> stages = new ArrayList<>(shrunk.get(0).stages());
-            Execution explored = explore(workers, plan, shrunk, stages, startNanos);
-            Execution result = tidy(workers, plan, explored, stages);
-            boolean oneMinimal = !budget.isOver()
+            stages.addAll(shrunk.get(0).stages());
+            result = tidy(workers, plan, explore(workers, plan, shrunk, stages, startNanos), stages);
+            oneMinimal = !budget.isOver()
                     && workers.run(e -> isOneMinimal(required(e, result), plan.singles(), result), this::tick);
-            // Confirming starts the target twice, which takes seconds for a cluster.
-            if (ending() != Ending.TIME) {
-                confirm(result);
-            }
-            return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
-                    oneMinimal, ending(), List.copyOf(otherViolations.values()));
         }
+        // Confirming starts the target twice, which takes seconds for a cluster.
+        if (ending() != Ending.TIME) {
+            confirm(result);
+        }
+        return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
+                oneMinimal, ending(), List.copyOf(otherViolations.values()));
     }
 
     /** Ends minimizing soon, with the smallest execution so far. Any thread may call this. */

@@ -2,6 +2,7 @@ package dev.heddle.minimizer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -20,6 +21,7 @@ final class WorkerPool implements AutoCloseable {
     private final Supplier<? extends Experiment> experiments;
     private final ThreadLocal<Experiment> opened = new ThreadLocal<>();
     private final ThreadPoolExecutor threads;
+    private final List<Thread> started = new CopyOnWriteArrayList<>();
 
     /** @param experiments called on each thread when it runs its first task */
     WorkerPool(Supplier<? extends Experiment> experiments, int jobs) {
@@ -33,6 +35,7 @@ final class WorkerPool implements AutoCloseable {
                 }
             }, "heddle-minimizer-" + number.incrementAndGet());
             thread.setDaemon(true);
+            started.add(thread);
             return thread;
         });
     }
@@ -86,7 +89,12 @@ final class WorkerPool implements AutoCloseable {
         threads.getQueue().clear();
         threads.shutdown();
         try {
-            threads.awaitTermination(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            if (threads.awaitTermination(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+                // A thread closes its experiment last. Its target can be reused only after that.
+                for (Thread thread : started) {
+                    thread.join(CLOSE_TIMEOUT_MILLIS);
+                }
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -49,8 +49,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     public FuzzResult run() {
         target.source().remark().ifPresent(context.listener()::note);
         CampaignOptions options = plan.campaign();
-        Campaign campaign = new Campaign(target::another, options, plan.distribution().queue(options))
-                .classifying(KnownDefect::causeOf, plan.accepted()::contains);
+        Campaign campaign = new Campaign(target::forWorker, options, plan.distribution().queue(options))
+                .classifying(KnownDefect::causeOf,
+                        cause -> plan.accepted().stream().anyMatch(line -> KnownDefect.covers(line, cause)));
         if (plan.coverage()) {
             campaign.covering();
         }

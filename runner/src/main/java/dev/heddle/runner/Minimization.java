@@ -78,7 +78,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
 
     private Experiment experiment(List<EngineExperiment> all) {
         EngineExperiment experiment = new EngineExperiment(
-                target.anotherOfAnySize(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh());
+                target.ofAnySizeForWorker(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh());
         all.add(experiment);
         return terms.distribution().shared(experiment);
     }
@@ -86,6 +86,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     private MinimizedFind saved(ProgressListener progress, Minimized minimized) {
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(progress.name + ".schedule", text(smallest, progress.from));
+        context.listener().begins("explaining " + progress.name + ".schedule");
         saveTrace(smallest, progress.name + ".trace");
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {

@@ -23,7 +23,7 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
      */
     public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved) {
         int nodes = schedule.header().nodes();
-        Target target = resolved.anotherOfAnySize().apply(nodes);
+        Target target = resolved.ofSize(nodes);
         Replay.Result result = Replay.recording(schedule).run(target, resolved.invariants());
         if (result.record() == null) {
             throw new UncontrolledException(((Outcome.Rejected) result.outcome()).uncontrolled());
@@ -61,7 +61,7 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
                         .filter(line -> line.matches("\\d+\\. .*"))
                         .map(line -> Integer.valueOf(line.substring(0, line.indexOf('.')))))
                 .filter(step -> step < result.record().steps().size()).distinct().toList();
-        Target target = resolved.anotherOfAnySize().apply(schedule.header().nodes());
+        Target target = resolved.ofSize(schedule.header().nodes());
         try (Replayer replayer = new Replayer(target, target.invariants(resolved.invariants()), schedule.header())) {
             return new RecordedReplay(new RecordedExecution(execution.name(), execution.diagram(),
                     execution.difference(), execution.account(),

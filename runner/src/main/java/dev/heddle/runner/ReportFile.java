@@ -26,6 +26,7 @@ public record ReportFile(RunContext context, ResolvedTarget target, RunFiles fil
      */
     public Path write(String name, Schedule found, Path file, MinimizedFind minimized) {
         boolean shortened = minimized != null && minimized.replayable();
+        context.listener().begins("writing " + name);
         try {
             List<RecordedExecution> executions = new ArrayList<>();
             if (shortened) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * A target that was found and configured.
  *
  * @param header the configuration, with the target's real number of nodes
- * @param target an instance to inspect; run it only if {@link #another} is not used
+ * @param target an instance to inspect; run it only if {@link #forWorker} is not used
  */
 public record ResolvedTarget(TargetSource source, Header header, Target target) implements AutoCloseable {
     /**
@@ -57,15 +57,20 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return new ResolvedTarget(source, header.withTiming(timing), target);
     }
 
-    /** Returns a target for another worker; see {@link TargetSource#another}. Thread-safe. */
-    public Target another() {
-        return create(source.another(), header);
+    /** Returns a target for the calling worker; see {@link TargetSource#forWorker}. */
+    public Target forWorker() {
+        return create(source.forWorker(), header);
     }
 
-    /** Returns a function from node count to target, for another worker. */
-    public IntFunction<Target> anotherOfAnySize() {
-        TargetFactory own = source.another();
+    /** Returns a function from node count to target, for the calling worker. */
+    public IntFunction<Target> ofAnySizeForWorker() {
+        TargetFactory own = source.forWorker();
         return nodes -> own.create(header.withNodes(nodes));
+    }
+
+    /** Returns a new target with a number of nodes, for a replay while no workers start. */
+    public Target ofSize(int nodes) {
+        return source.factory().create(header.withNodes(nodes));
     }
 
     /**
@@ -77,7 +82,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
             return Optional.empty();
         }
         try {
-            return Optional.of(source.another().create(header.withNodes(nodes).withBugs(List.of())));
+            return Optional.of(source.factory().create(header.withNodes(nodes).withBugs(List.of())));
         } catch (IllegalArgumentException | HookError refused) {
             return Optional.empty();
         }
@@ -141,7 +146,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     public TraceFormatter traceFormatter() {
-        return new TraceFormatter(anotherOfAnySize(), this::withoutBugs, invariants(), runOptions());
+        return new TraceFormatter(this::ofSize, this::withoutBugs, invariants(), runOptions());
     }
 
     private static Target create(TargetFactory factory, Header header) {

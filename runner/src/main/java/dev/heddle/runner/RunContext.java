@@ -10,6 +10,7 @@ import java.nio.file.Path;
 public record RunContext(RunListener listener, RunControl control, Verifier verifier) {
     /** Verifies a saved schedule. Renames the file and its hashes if the replay does not show the violation. */
     Verified verify(Path file, Schedule schedule, String nameIfFailed, RunFiles files, ResolvedTarget target) {
+        listener.begins("verifying " + file.getFileName());
         if (schedule.header().timing().simulated()) {
             saveHashes(file, schedule, files, target);
         }
@@ -27,7 +28,7 @@ public record RunContext(RunListener listener, RunControl control, Verifier veri
     private void saveHashes(Path file, Schedule schedule, RunFiles files, ResolvedTarget target) {
         try {
             ExecutionRecord execution = Replay.recording(schedule)
-                    .run(target.anotherOfAnySize().apply(schedule.header().nodes()), target.invariants())
+                    .run(target.ofSize(schedule.header().nodes()), target.invariants())
                     .record();
             if (execution != null) {
                 files.save(SecondHashes.beside(file).getFileName().toString(), SecondHashes.of(schedule, execution));

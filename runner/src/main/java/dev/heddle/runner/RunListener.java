@@ -10,6 +10,9 @@ public interface RunListener {
     /** Called several times a second with the current status. */
     default void progress(Supplier<String> status) {}
 
+    /** Called before work that takes seconds and reports no progress. */
+    default void begins(String work) {}
+
     /** Called with a remark that is not part of the result. */
     default void note(String message) {}
 

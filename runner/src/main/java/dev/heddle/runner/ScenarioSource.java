@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The source of a user's scenario. Each factory has its own class loader. */
 public final class ScenarioSource implements TargetSource {
@@ -20,8 +19,7 @@ public final class ScenarioSource implements TargetSource {
     private final String scenario;
     private final List<Path> classPath;
     private final List<TargetClassPath> targetPaths = new CopyOnWriteArrayList<>();
-    private final TargetFactory first;
-    private final AtomicBoolean firstTaken = new AtomicBoolean();
+    private final FactoryPool factories;
 
     /**
      * Loads a scenario from these jars and folders.
@@ -31,7 +29,7 @@ public final class ScenarioSource implements TargetSource {
     public ScenarioSource(String scenario, List<Path> classPath) {
         this.scenario = scenario;
         this.classPath = classPath;
-        first = load();
+        factories = new FactoryPool(this::load);
     }
 
     /** Loads the only scenario of a class again, from the class's jar or folder and with the bundled Akka. */
@@ -42,13 +40,12 @@ public final class ScenarioSource implements TargetSource {
 
     @Override
     public TargetFactory factory() {
-        return first;
+        return factories.idle();
     }
 
-    /** Loads a new factory, but the first call reuses {@link #factory}: weaving takes seconds. */
     @Override
-    public TargetFactory another() {
-        return firstTaken.getAndSet(true) ? load() : first;
+    public TargetFactory forWorker() {
+        return factories.forWorker();
     }
 
     @Override
@@ -79,7 +76,8 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    private TargetFactory load() {
+    /** Returns a factory with a new class loader, which nobody else gets. */
+    public TargetFactory load() {
         TargetClassPath targetPath = null;
         try {
             targetPath = TargetClassPath.open(classPath, getClass().getClassLoader());

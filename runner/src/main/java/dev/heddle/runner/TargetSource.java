@@ -5,11 +5,11 @@ import java.util.Optional;
 
 /** A source of factories for one target. Owns their class loaders. By default, workers share one factory. */
 public interface TargetSource extends AutoCloseable {
-    /** Returns the factory to inspect. */
+    /** Returns a factory that no running worker uses. It is for inspection, and for replays while no workers start. */
     TargetFactory factory();
 
-    /** Returns a factory that shares no state with those of other workers, not even static fields if possible. */
-    default TargetFactory another() {
+    /** Returns a factory that no other simulation uses until the calling thread has ended. */
+    default TargetFactory forWorker() {
         return factory();
     }
 

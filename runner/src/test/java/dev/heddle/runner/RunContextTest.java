@@ -43,7 +43,8 @@ class RunContextTest {
         };
         RunFiles files = RunFiles.in(folder, SCHEDULE.header(), note -> {});
         Path found = files.saveSchedule("found.schedule", "");
-        return new RunContext(null, control, diverging).verify(found, SCHEDULE, "unverified.schedule", files, null);
+        return new RunContext(new RunListener() {}, control, diverging)
+                .verify(found, SCHEDULE, "unverified.schedule", files, null);
     }
 
     @Test

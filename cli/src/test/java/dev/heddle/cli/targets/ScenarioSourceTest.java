@@ -1,9 +1,12 @@
 package dev.heddle.cli.targets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.canary.WhichAkka;
+import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.UsageException;
@@ -12,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -40,10 +44,22 @@ class ScenarioSourceTest {
     void aLoadThatFailsLeavesTheOthersOpen() throws IOException {
         Path later = Files.createDirectory(folder.resolve("later"));
         try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar(), later))) {
-            source.another();
+            source.forWorker();
             Files.delete(later);
-            assertThrows(UsageException.class, source::another);
+            assertThrows(UsageException.class, source::forWorker);
             assertEquals(2, source.factory().create(2, NetworkKind.FIFO, List.of(), new TreeMap<>()).nodes().size());
+        }
+    }
+
+    @Test
+    void theClassesOfAWorkerAreReusedOnceItHasEnded() throws Exception {
+        try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar()))) {
+            FutureTask<TargetFactory> taken = new FutureTask<>(source::forWorker);
+            Thread worker = new Thread(taken);
+            worker.start();
+            worker.join();
+            assertSame(taken.get(), source.forWorker());
+            assertNotSame(taken.get(), source.factory());
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.schedule.Parts.Form;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +13,12 @@ import java.util.stream.Stream;
  */
 final class ScalaParts {
     private static final Form PAIR = new Form("", " -> ", "");
+    private static final ClassValue<Map<String, Method>> METHODS = new ClassValue<>() {
+        @Override
+        protected Map<String, Method> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
 
     private ScalaParts() {}
 
@@ -45,15 +53,11 @@ final class ScalaParts {
 
     private static Object[] elements(Class<?> product, Object object) {
         int arity = (int) call(product, "productArity", object);
-        return IntStream.range(0, arity).mapToObj(i -> element(product, object, i)).toArray();
-    }
-
-    private static Object element(Class<?> product, Object object, int i) {
-        try {
-            return product.getMethod("productElement", int.class).invoke(object, i);
-        } catch (ReflectiveOperationException e) {
-            throw failure(e);
+        Object[] elements = new Object[arity];
+        for (int i = 0; i < arity; i++) {
+            elements[i] = call(product, "productElement", object, i);
         }
+        return elements;
     }
 
     private static Function<Object, Parts> collection(Class<?> type) {
@@ -88,17 +92,19 @@ final class ScalaParts {
         return () -> call(type, "next", scala);
     }
 
-    private static Object call(Class<?> type, String method, Object object) {
+    /** @param index none, or the argument of a method that takes an {@code int} */
+    private static Object call(Class<?> type, String name, Object object, Object... index) {
         try {
-            return type.getMethod(method).invoke(object);
+            Method method = METHODS.get(type).get(name);
+            if (method == null) {
+                method = index.length == 0 ? type.getMethod(name) : type.getMethod(name, int.class);
+                METHODS.get(type).put(name, method);
+            }
+            return method.invoke(object, index);
         } catch (ReflectiveOperationException e) {
-            throw failure(e);
+            StableText.passOn(e.getCause());
+            throw new IllegalStateException(e);
         }
-    }
-
-    private static IllegalStateException failure(ReflectiveOperationException e) {
-        StableText.passOn(e.getCause());
-        return new IllegalStateException(e);
     }
 
     /** Returns the supertype with this name, or null. */

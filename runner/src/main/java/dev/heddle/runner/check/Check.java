@@ -219,7 +219,7 @@ public final class Check {
      * @param caller a class whose loader finds the application
      */
     public List<TestCase> cases(ScenarioName scenario, Class<?> caller, Verdict verdict) {
-        LoadedScenario loaded = new LoadedScenario(scenario.id(), TestClassPath.of(caller), jobs);
+        LoadedScenario loaded = new LoadedScenario(scenario.id(), TestClassPath.of(caller));
         Corpus schedules = new Corpus(corpus, scenario::isNamedBy);
         List<TestCase> cases = new ArrayList<>();
         for (Path file : only == null ? schedules.schedules() : List.of(only)) {

@@ -26,6 +26,11 @@ public final class Launch {
         return ofBuild == null ? commandLine(arguments) : ofBuild + quoted(schedule);
     }
 
+    /** Returns true if a build tool has started this JVM, and shows its messages. */
+    public static boolean isInBuild() {
+        return System.getProperty(REPLAY) != null;
+    }
+
     /** Returns the seconds since the start of the process. */
     public static double secondsSinceStart() {
         return ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;

@@ -5,21 +5,20 @@ import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.FactoryPool;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A test as the target {@code test:CLASS#TEST}, so that its schedules can be replayed, shown and debugged. */
 public final class TestSource implements TargetSource {
     private final TestSelection subject;
     private final List<Path> classPath;
     private final List<TestLoader> loaders = new CopyOnWriteArrayList<>();
-    private final TargetFactory first;
-    private final AtomicBoolean firstTaken = new AtomicBoolean();
+    private final FactoryPool factories;
 
     /** @param target a name for which {@link #names} is true */
     public TestSource(String target, List<Path> classPath) {
@@ -28,7 +27,7 @@ public final class TestSource implements TargetSource {
         if (subject.tests().isEmpty()) {
             throw new UsageException("the target '" + target + "' names no test; write test:CLASS#TEST");
         }
-        first = load();
+        factories = new FactoryPool(this::load);
     }
 
     /** Returns true if the name of a target stands for a test. */
@@ -38,12 +37,12 @@ public final class TestSource implements TargetSource {
 
     @Override
     public TargetFactory factory() {
-        return first;
+        return factories.idle();
     }
 
     @Override
-    public TargetFactory another() {
-        return firstTaken.getAndSet(true) ? load() : first;
+    public TargetFactory forWorker() {
+        return factories.forWorker();
     }
 
     private TargetFactory load() {

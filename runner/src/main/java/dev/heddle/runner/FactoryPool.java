@@ -1,0 +1,59 @@
+package dev.heddle.runner;
+
+import dev.heddle.harness.run.TargetFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The factories of one target, each with its own class loader. A class loader serves only one simulation at a time.
+ * The loader of a worker that has ended is used again, because loading and compiling its classes takes seconds.
+ */
+public final class FactoryPool {
+    private final Supplier<TargetFactory> load;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** A factory, and the last worker that has taken it, or null. */
+    private static final class Entry {
+        final TargetFactory factory;
+        Thread worker;
+
+        Entry(TargetFactory factory, Thread worker) {
+            this.factory = factory;
+            this.worker = worker;
+        }
+    }
+
+    /** @param load returns a factory with a new class loader; it is called once now */
+    public FactoryPool(Supplier<TargetFactory> load) {
+        this.load = load;
+        take(null);
+    }
+
+    /** See {@link TargetSource#factory}. */
+    public TargetFactory idle() {
+        return take(null);
+    }
+
+    /** See {@link TargetSource#forWorker}. */
+    public TargetFactory forWorker() {
+        return take(Thread.currentThread());
+    }
+
+    private TargetFactory take(Thread worker) {
+        synchronized (entries) {
+            for (Entry entry : entries) {
+                if (entry.worker == null || !entry.worker.isAlive()) {
+                    entry.worker = worker;
+                    return entry.factory;
+                }
+            }
+        }
+        // Load without the lock, so that all workers load at once.
+        TargetFactory loaded = load.get();
+        synchronized (entries) {
+            entries.add(new Entry(loaded, worker));
+        }
+        return loaded;
+    }
+}
