@@ -39,6 +39,11 @@
       <artifactId>akka-cluster-sharding-typed_${scala.binary.version}</artifactId>
       <version>${akka.version}</version>
     </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-persistence-typed_${scala.binary.version}</artifactId>
+      <version>${akka.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

@@ -29,13 +29,13 @@ public final class Repetition {
 
     private Repetition() {}
 
-    /** @param arguments {@code speed} or {@code rare}, and the number of executions */
+    /** @param arguments {@code speed} or {@code rare}, the number of executions, and a pattern of rare tests */
     public static void main(String[] arguments) throws ReflectiveOperationException {
         int executions = Integer.parseInt(arguments[1]);
         if (arguments[0].equals("speed")) {
             speed(executions);
         } else {
-            rare(executions);
+            rare(executions, arguments.length > 2 ? arguments[2] : ".*");
         }
         System.exit(0);
     }
@@ -71,12 +71,13 @@ public final class Repetition {
     }
 
     /** Repeats each rare race on one actor system, without the framework, and prints how often it fails. */
-    private static void rare(int executions) throws ReflectiveOperationException {
+    private static void rare(int executions, String names) throws ReflectiveOperationException {
         Class<?> type = Class.forName(PACKAGE + "rare.RareRaces");
         Constructor<?> constructor = type.getDeclaredConstructor();
         constructor.setAccessible(true);
         call(type.getDeclaredMethod("start"), null);
         for (Method test : Stream.of(type.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Test.class))
+                .filter(method -> method.getName().matches(names))
                 .sorted(Comparator.comparing(Method::getName)).toList()) {
             int failures = 0;
             for (int i = 0; i < executions; i++) {

@@ -98,10 +98,14 @@ class RareRaces {
         }
     }
 
-    /** Lets two actors run some code once each, and waits for both. */
     private void twice(Runnable code) throws InterruptedException {
-        CountDownLatch done = new CountDownLatch(2);
-        for (int i = 0; i < 2; i++) {
+        together(code, code);
+    }
+
+    /** Lets an actor run each piece of code, and waits for all of them. */
+    private void together(Runnable... pieces) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(pieces.length);
+        for (Runnable code : pieces) {
             worker(message -> {
                 code.run();
                 done.countDown();
@@ -269,5 +273,44 @@ class RareRaces {
             }
         });
         assertEquals(1, cleanUps.get());
+    }
+
+    @Test
+    void wakeUpIsLost() throws InterruptedException {
+        AtomicInteger served = new AtomicInteger();
+        together(() -> {
+            if (ready) {
+                served.incrementAndGet();
+            } else {
+                value = "waiting";
+            }
+        }, () -> {
+            ready = true;
+            if (value != null) {
+                served.incrementAndGet();
+            }
+        });
+        assertEquals(1, served.get());
+    }
+
+    @Test
+    void higherBidIsOverwritten() throws InterruptedException {
+        together(() -> counter = Math.max(counter, 10), () -> counter = Math.max(counter, 20));
+        assertEquals(20, counter);
+    }
+
+    @Test
+    void changeIsMarkedAsSaved() throws InterruptedException {
+        List<String> saved = new CopyOnWriteArrayList<>();
+        value = "first";
+        together(() -> {
+            String snapshot = value;
+            ready = true;
+            saved.add(snapshot);
+        }, () -> {
+            value = "second";
+            ready = false;
+        });
+        assertTrue(!ready || saved.contains("second"));
     }
 }

@@ -1,0 +1,91 @@
+package dev.heddle.examples.bugs;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.ShardingEnvelope;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityContext;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.cluster.typed.ClusterSingleton;
+import akka.cluster.typed.SingletonActor;
+import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.javadsl.CommandHandler;
+import akka.persistence.typed.javadsl.EventHandler;
+import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import dev.heddle.api.ClusterInvariants;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import java.io.Serializable;
+import java.time.Duration;
+
+/**
+ * An ordinary application that is not written for any bug: sharded, persistent carts that passivate when they are
+ * checked out, and a singleton. It has only ready-made properties.
+ */
+final class Carts {
+    private static final EntityTypeKey<CartCommand> KEY = EntityTypeKey.create(CartCommand.class, "Cart");
+    private static final String RESOLVER = "akka.cluster.sbr.SplitBrainResolverProvider";
+
+    private Carts() {}
+
+    static Scenario scenario(Setup setup) {
+        return Scenario.cluster(setup.nodes(2), Carts::start)
+                .config("""
+                        akka.actor.allow-java-serialization = on
+                        akka.persistence.journal.plugin = akka.persistence.journal.inmem
+                        akka.cluster.sharding.remember-entities = on
+                        akka.cluster.downing-provider-class = "%s"
+                        """.formatted(setup.option("downing", "CLASS", "the downing provider", RESOLVER)))
+                .clientsAsk(
+                        (rng, client) -> new ShardingEnvelope<>(
+                                "cart" + rng.between(1, 9), new AddItem(client.typedRef())),
+                        (rng, client) -> new ShardingEnvelope<>(
+                                "cart" + rng.between(1, 9), new CheckOut(client.typedRef())))
+                .check(ClusterInvariants.majoritySurvives())
+                .staysAvailable(Duration.ofMinutes(1))
+                .tolerates("crash", "recover", "outage", "shutdown", "partition", "pause", "service");
+    }
+
+    private static Object start(ActorSystem<Void> system) {
+        ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "billing"));
+        return ClusterSharding.get(system).init(Entity.of(KEY, entity ->
+                Behaviors.setup(context -> new PersistentCart(entity, context.getSelf()))));
+    }
+
+    sealed interface CartCommand extends Serializable {}
+
+    record AddItem(ActorRef<Integer> replyTo) implements CartCommand {}
+
+    record CheckOut(ActorRef<Integer> replyTo) implements CartCommand {}
+
+    /** A cart whose state is its number of items, and whose events are changes of that number. */
+    private static final class PersistentCart extends EventSourcedBehavior<CartCommand, Integer, Integer> {
+        private final Runnable passivate;
+
+        PersistentCart(EntityContext<CartCommand> entity, ActorRef<CartCommand> self) {
+            super(PersistenceId.of(KEY.name(), entity.getEntityId()));
+            passivate = () -> entity.getShard().tell(new ClusterSharding.Passivate<>(self));
+        }
+
+        @Override
+        public Integer emptyState() {
+            return 0;
+        }
+
+        @Override
+        public CommandHandler<CartCommand, Integer, Integer> commandHandler() {
+            return newCommandHandlerBuilder().forAnyState()
+                    .onCommand(AddItem.class, add -> Effect().persist(1).thenReply(add.replyTo(), items -> items))
+                    .onCommand(CheckOut.class, (items, checkOut) -> Effect().persist(-items).thenRun(passivate::run)
+                            .thenReply(checkOut.replyTo(), empty -> items))
+                    .build();
+        }
+
+        @Override
+        public EventHandler<Integer, Integer> eventHandler() {
+            return Integer::sum;
+        }
+    }
+}
