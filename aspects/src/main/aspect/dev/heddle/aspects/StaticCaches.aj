@@ -47,7 +47,7 @@ public aspect StaticCaches {
         return ActorHost.counters().copyOf((Number) proceed());
     }
 
-    /** The classes whose counters are no static fields. */
+    /** The classes that keep their counters in instance fields. */
     pointcut hasCounters() : within(akka..SeqActorNameImp*) || within(akka..ActorTestKit*)
             || within(akka.cluster.ddata..*Timestamp*) || within(akka.event.*Unsubscriber*) || within(akka..PoolId*)
             || within(akka.persistence.Eventsourced*) || within(akka..CurrentTime*) || within(akka..*WriterIdentity*)

@@ -58,7 +58,7 @@ class ApplicationsTest {
             folders | | deleted false; moved true
             unread | | available true; write failed
             https | | ConnectException
-            outlives | | started
+            outlives | | started; started
             jdkClient | | 1.08
             thread | | daemon false
             unreachable | | ConnectException

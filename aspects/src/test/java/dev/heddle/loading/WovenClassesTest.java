@@ -24,7 +24,7 @@ class WovenClassesTest {
         };
         try (ClassPath akka = ClassPath.open(akkaAndItsBridge())) {
             List<String> missed = akka.classNames().map(name -> name.replace('.', '/'))
-                    .filter(name -> !aspects.joinPoints().occurIn(name, new byte[0]))
+                    .filter(name -> !aspects.joinPoints().occurIn(name, classBytes.apply(name)))
                     .filter(isAdvised)
                     .toList();
 

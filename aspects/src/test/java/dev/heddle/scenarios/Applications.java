@@ -183,7 +183,7 @@ final class Applications {
 
     private static void outlivesItsSystem() {
         System.out.println("started");
-        new Thread(LockSupport::park).start();
+        new Thread(() -> LockSupport.parkNanos(30_000_000_000L)).start();
         ActorSystem.create("temporary").terminate();
     }
 }

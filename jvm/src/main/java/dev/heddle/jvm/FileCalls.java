@@ -28,11 +28,15 @@ public final class FileCalls {
         return files() != null;
     }
 
+    private static boolean isValid(String name) {
+        return !name.isEmpty() && name.indexOf(0) < 0;
+    }
+
     @Intercept.Values({"java.io.FileInputStream.open", "java.io.FileOutputStream.open",
         "java.io.RandomAccessFile.open"})
     public static String locate(String name) {
         NodeFiles files = files();
-        if (files == null || name.isEmpty() || name.indexOf(0) >= 0) {
+        if (files == null || !isValid(name)) {
             return name;
         }
         Carrier.current().dependsOnProcess();
@@ -77,7 +81,7 @@ public final class FileCalls {
 
     @Intercept.BeforeBody(FILE + "delete")
     public static void beforeDeleting(File file) {
-        if (hasOwnFiles()) {
+        if (hasOwnFiles() && isValid(file.getPath())) {
             outside(NodeFiles::beforeListing, file.toPath());
         }
     }
@@ -91,7 +95,7 @@ public final class FileCalls {
 
     @Intercept.BeforeBody(FILE + "renameTo")
     public static void beforeRenaming(File source) {
-        if (hasOwnFiles()) {
+        if (hasOwnFiles() && isValid(source.getPath())) {
             outside(NodeFiles::beforeMoving, source.toPath());
         }
     }

@@ -40,6 +40,7 @@ public final class SimulatedProcess {
     ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
     Consumer<Throwable> onCatch;
+    Runnable onThreadEnd = () -> {};
     private final Set<String> expected = new HashSet<>();
     private final Node node;
     private final int incarnation;
@@ -144,6 +145,11 @@ public final class SimulatedProcess {
      */
     public void onExit(ExitHandler handler) {
         onExit = handler;
+    }
+
+    /** Sets the code that runs each time a thread of the application has ended, unless that thread is a daemon. */
+    public void onThreadEnd(Runnable listener) {
+        onThreadEnd = listener;
     }
 
     /**

@@ -156,6 +156,9 @@ public final class SimulatedThread {
             process.jvm.world.threads().fail(error);
         }
         state = State.ENDED;
+        if (process.isAlive() && !carrier.thread.isDaemon()) {
+            process.onThreadEnd.run();
+        }
         process.jvm.locks.notifyWaiters(process.jvm, carrier.thread, true);
         process.jvm.locks.ended(this);
         carrier.running = null;

@@ -24,7 +24,8 @@ public final class SocketCalls {
     private static SocketOwner caller() {
         SimulatedThread thread = SimulatedThread.current();
         if (Carrier.current().initializers > 0) {
-            // An initializer of Akka's test kit tries which addresses it can bind. It belongs to no execution.
+            // A static initializer of Akka's test kit probes which addresses it can bind. It runs once for all
+            // executions, so it gets a network of its own.
             SimulatedProcess observed = SimulatedProcess.current();
             return new ProcessSockets(observed, new TcpNetwork(observed.jvm.port, List.of()));
         } else if (thread == null || thread.process.node() == null) {

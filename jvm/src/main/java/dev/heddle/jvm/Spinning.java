@@ -22,7 +22,7 @@ final class Spinning {
     private static final int LONG_LOOP_PAUSES = 3;
     /** A call of {@code yield} counts as this many polls, so each call pauses the thread. */
     static final int YIELD = POLLS_PER_PAUSE;
-    /** A pause lasts one part in this many of the time that the loop has waited, so a long wait needs few steps. */
+    /** A pause lasts the time waited so far divided by this number, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long SHORT_NANOS = 100_000;
     private static final long LONGEST_NANOS = 100_000_000;

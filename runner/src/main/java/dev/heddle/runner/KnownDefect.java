@@ -43,9 +43,7 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
                     "update the next node 20 s after the last one has left"),
             new KnownDefect("second-failure", "^one-(singleton|entity)", KnownDefect::cutsSoonAfterHeal,
                     "use the resolver strategy lease-majority"),
-            new KnownDefect("long-pause", "^one-(singleton|entity)",
-                    events -> faults(events).anyMatch(event -> At.plain(event) instanceof Pause pause
-                            && TimeUnit.MILLISECONDS.toNanos(pause.millis()) > 2 * DECISION_NANOS),
+            new KnownDefect("long-pause", "^one-(singleton|entity)", KnownDefect::pausedLong,
                     "give singletons and shards a lease, or avoid pauses of more than 40 s"),
             new KnownDefect("stopped-receptionist", "eceptionist.* threw .*IllegalStateException: Watch",
                     events -> true, "subscribe with a message adapter, not with the actor that has registered"),
@@ -112,5 +110,13 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
                 && faults.stream().filter(heal -> is(heal, "heal")).anyMatch(heal ->
                         cuts.stream().anyMatch(first -> heal.atNanos() - first.atNanos() >= STALE_NANOS)
                         && cuts.stream().anyMatch(next -> Math.abs(next.atNanos() - heal.atNanos()) < STALE_NANOS));
+    }
+
+    /** Returns true if a node has been paused for the time in which the others remove it and take over its work. */
+    private static boolean pausedLong(List<Event> events) {
+        long endNanos = events.get(events.size() - 1).atNanos();
+        return faults(events).anyMatch(event -> At.plain(event) instanceof Pause pause
+                && Math.min(TimeUnit.MILLISECONDS.toNanos(pause.millis()), endNanos - event.atNanos())
+                        > 2 * DECISION_NANOS);
     }
 }

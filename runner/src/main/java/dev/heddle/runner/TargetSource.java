@@ -5,10 +5,10 @@ import java.util.Optional;
 
 /** A source of factories for one target. Owns their class loaders. By default, workers share one factory. */
 public interface TargetSource extends AutoCloseable {
-    /** Returns a factory that no running worker uses. It is for inspection, and for replays while no workers start. */
+    /** Returns a factory for inspection, and for replays while no workers start. */
     TargetFactory factory();
 
-    /** Returns a factory that no other simulation uses until the calling thread has ended. */
+    /** Returns a factory that shares no static state with other simulations until the calling thread has ended. */
     default TargetFactory forWorker() {
         return factory();
     }

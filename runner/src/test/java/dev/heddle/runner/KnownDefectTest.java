@@ -22,6 +22,7 @@ class KnownDefectTest {
     @CsvSource(textBlock = """
             rolling-update, 4s shutdown n1; 18s shutdown n2; 20s end
             none, 4s shutdown n1; 20s end
+            none, 10s pause n1 50s; 11s end
             long-pause, 10s pause n1 50s; 61s end
             none, 20s partition n1 | n2; 21s heal all; 60s end
             none, 20s partition n1 | n2; 30s heal all; 31s cut n1 -> n3; 65s cut n2 -> n1; 70s end

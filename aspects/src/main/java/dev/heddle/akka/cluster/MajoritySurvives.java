@@ -58,8 +58,7 @@ public record MajoritySurvives(String id) implements Invariant {
                     nodes[node].failed |= view == null ? nodes[node].started : view.isImpaired();
                     nodes[node].started |= view != null;
                 }
-                // Links change only in steps in which no node acts.
-                if (acted < 0) {
+                if (!cluster.faultFree()) {
                     observeLinks(cluster, node);
                 }
             }

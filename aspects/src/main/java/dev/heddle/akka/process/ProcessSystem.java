@@ -84,6 +84,11 @@ public final class ProcessSystem extends ScenarioSystem {
                 orchestrator.restartAtOnce(node);
             }
         });
+        process.onThreadEnd(() -> {
+            if (host.hasEnded()) {
+                orchestrator.restart(node);
+            }
+        });
         jvm.becomesConcurrent();
         long micros = world.size() == 1 ? 0 : Math.floorMod(seed, MAX_START_MILLIS * 1_000);
         world.port().arm(new EnvironmentTimer(node, "main", world.nowNanos() + micros * 1_000, main::start));

@@ -24,7 +24,8 @@ public final class StaticCounters {
     /** Returns the copy of an {@link AtomicInteger} or an {@link AtomicLong}. */
     public synchronized Number copyOf(Number original) {
         for (Copy copy : copies) {
-            if (copy.original == original) {
+            // Akka passes some counters on to other objects, which then ask for a copy of the copy.
+            if (copy.original == original || copy.value == original) {
                 return copy.value;
             }
         }

@@ -222,7 +222,7 @@ public final class Connection {
         if (!closed) {
             closed = true;
             if (established) {
-                // A writer that waits for room goes on, and its next bytes reset the connection.
+                // Discard unread bytes, so that a blocked writer wakes up. Its next write resets the connection.
                 takeBytes();
                 endOutput();
                 peer.onChange.run();
