@@ -42,7 +42,7 @@ class HostileActorsTest {
             changes a message after sending it            0
             sends itself                                  0
             sends a thread                                0
-            sends without end                             13  one step created 500000 messages, timers and tasks; the la
+            sends without end                             13  one step created 200000 messages, timers and tasks; the la
             answers each message with two                 0
             answers with control characters               0
             sets a timer in the past                      0
@@ -54,7 +54,7 @@ class HostileActorsTest {
             repeats a timer each nanosecond               0
             repeats a timer of no time                    10  n threw IllegalArgumentException: the period of a timer mu
             has a receive timeout of a nanosecond         0
-            sets a million timers                         13  one step created 500000 messages, timers and tasks; the la
+            sets a million timers                         13  one step created 200000 messages, timers and tasks; the la
             throws without a message                      10  n threw IllegalStateException in HostileActors.exceptions
             throws without a stack                        10  n threw HostileActors$Bare: bare (without its stack)
             throws what cannot be logged                  10  n threw HostileActors$Mute, whose methods throw IllegalSta

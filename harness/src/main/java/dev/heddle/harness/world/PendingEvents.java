@@ -9,7 +9,7 @@ import java.util.List;
 
 /** All pending messages, timers and tasks. Additions are recorded in the history. */
 final class PendingEvents {
-    private static final int MAX_CREATED_PER_STEP = 500_000;
+    private static final int MAX_CREATED_PER_STEP = 200_000;
 
     private final Network network;
     private final Timers timers;

@@ -51,7 +51,7 @@ class MisbehaviourTest {
             Outcome outcome =
                     coordinator.run(1, ScheduleReplay.lenient(Script.events("boot n1\nboot n2\n")), StepListener.NONE);
             String what = assertInstanceOf(Outcome.Rejected.class, outcome).uncontrolled().what();
-            assertTrue(what.contains("500000 messages, timers and tasks; the last one is again"), what);
+            assertTrue(what.contains("200000 messages, timers and tasks; the last one is again"), what);
             assertEquals(List.of(new Boot("n1")), coordinator.world().history().events());
         }
     }
