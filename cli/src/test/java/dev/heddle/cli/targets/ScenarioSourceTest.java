@@ -44,10 +44,10 @@ class ScenarioSourceTest {
     void aLoadThatFailsLeavesTheOthersOpen() throws IOException {
         Path later = Files.createDirectory(folder.resolve("later"));
         try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar(), later))) {
-            source.forWorker();
+            TargetFactory first = source.forWorker();
             Files.delete(later);
             assertThrows(UsageException.class, source::forWorker);
-            assertEquals(2, source.factory().create(2, NetworkKind.FIFO, List.of(), new TreeMap<>()).nodes().size());
+            assertEquals(2, first.create(2, NetworkKind.FIFO, List.of(), new TreeMap<>()).nodes().size());
         }
     }
 
