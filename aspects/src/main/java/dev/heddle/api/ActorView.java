@@ -2,6 +2,7 @@ package dev.heddle.api;
 
 import akka.actor.Actor;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.world.HookError;
 import java.util.LinkedHashMap;
@@ -77,7 +78,7 @@ record ActorView(Object actor, Object state, int starts) implements NodeView {
             return "is " + text.apply(actor.state);
         }
         StringJoiner fields = new StringJoiner(", ", "has ", "");
-        view.fields((name, value) -> fields.add(name + "=" + text.apply(value)));
+        view.fields((name, value) -> fields.add(name + "=" + Excerpt.ofValue(text.apply(value))));
         return fields.toString();
     }
 }

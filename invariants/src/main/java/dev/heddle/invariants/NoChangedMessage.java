@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Excerpt;
 
 /**
  * No changed message: a message and the objects in it do not change between sending and delivery.
@@ -38,8 +39,8 @@ final class NoChangedMessage implements Invariant {
 
     private static Violation violation(ChangedMessage message) {
         return new Violation(ID, message.nodes(), message.kind(),
-                message.from() + " sent " + Text.contrasted(message.sent(), message.received()) + " to " + message.to()
-                        + ", which received " + Text.contrasted(message.received(), message.sent())
+                message.from() + " sent " + Excerpt.contrasted(message.sent(), message.received()) + " to "
+                        + message.to() + ", which received " + Excerpt.contrasted(message.received(), message.sent())
                         + ": the message changed on its way because it shares mutable state");
     }
 }

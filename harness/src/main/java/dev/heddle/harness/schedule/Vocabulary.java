@@ -28,6 +28,6 @@ public record Vocabulary(List<Verb> verbs) {
     }
 
     private static String shorten(String text) {
-        return text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "…";
+        return Excerpt.of(text, MAX_SHOWN);
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.schedule.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,19 +21,27 @@ record Change(int step, String node, String name, String before, String after) {
     /** Returns the difference in words. For lists, names only the elements that differ. */
     String words() {
         if (!isList(after) || before != null && !isList(before)) {
-            return before == null ? after : before + " -> " + after;
+            return before == null ? Excerpt.ofValue(after) : Excerpt.ofChange(before, after);
         }
         List<String> removed = elements(before);
-        List<String> added = elements(after);
-        List.copyOf(removed).stream().filter(added::remove).forEach(removed::remove);
+        elements(after).forEach(removed::remove);
         List<String> parts = new ArrayList<>();
-        for (String element : added) {
+        for (String element : added()) {
             String old = removed.stream().filter(one -> firstWord(one).equals(firstWord(element))).findFirst()
                     .orElse(null);
             parts.add(removed.remove(old) ? transition(old, element) : "+ " + element);
         }
         removed.forEach(element -> parts.add("- " + element));
         return String.join(", ", parts);
+    }
+
+    /** Returns the elements that a list has gained; nothing for other values. */
+    List<String> added() {
+        List<String> added = new ArrayList<>(isList(after) ? elements(after) : List.of());
+        if (before != null && isList(before)) {
+            elements(before).forEach(added::remove);
+        }
+        return added;
     }
 
     private static boolean isList(String text) {

@@ -8,6 +8,7 @@ import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -104,9 +105,7 @@ public final class Explanation {
     }
 
     private static List<String> clipped(List<String> lines) {
-        return lines.stream()
-                .map(line -> line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + " …")
-                .toList();
+        return lines.stream().map(line -> Excerpt.of(line, MAX_LINE_LENGTH)).toList();
     }
 
     private void addState(List<String> lines) {
@@ -163,8 +162,9 @@ public final class Explanation {
                 && same(steps.get(shown[same]), others.get(same), ignored)) {
             same++;
         }
-        // The numbers of steps mean nothing to a reader who is not shown the steps.
-        if (same == shown.length || isShortened() || outline.isQuiet(shown[same])) {
+        // The numbers of steps mean nothing to a reader who is not shown the steps. And two programs that start
+        // differently differ everywhere, so their first difference says nothing about the bug.
+        if (same == shown.length || isShortened() || outline.isQuiet(shown[same]) || isBoot(shown[same])) {
             return Optional.empty();
         }
         StepRecord wrong = steps.get(shown[same]);
@@ -341,7 +341,8 @@ public final class Explanation {
             }
         }
         List<String> since = new ArrayList<>();
-        values.forEach((field, value) -> since.add(field + " " + value + " (" + events.get(field) + ")"));
+        values.forEach((field, value) -> since.add(field + " " + Excerpt.ofValue(value)
+                + " (" + events.get(field) + ")"));
         return since;
     }
 }

@@ -5,6 +5,7 @@ import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.run.NodeState.DiskUse;
 import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
@@ -49,7 +50,7 @@ final class StepWords {
         List<String> effects = new ArrayList<>();
         if (step.node() != null) {
             step.node().fields().stream().filter(FieldChange::replaced).forEach(change ->
-                    effects.add(change.field() + " " + change.before() + " -> " + change.after()));
+                    effects.add(change.field() + " " + Excerpt.ofChange(change.before(), change.after())));
             String disk = crashing.contains(step.nodeName()) ? disk(step.node()) : "";
             if (!disk.isEmpty()) {
                 effects.add(disk);

@@ -1,11 +1,13 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.Arrive;
 import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Deviations;
 import dev.heddle.harness.world.Fire;
+import dev.heddle.harness.world.History;
 import dev.heddle.harness.world.LogLine;
 import dev.heddle.harness.world.Run;
 import dev.heddle.harness.world.StepId;
@@ -106,6 +108,6 @@ record TestStep(
 
     private static String shortened(String text) {
         String line = text.replaceAll("\\s+", " ");
-        return line.length() <= MAX_TEXT ? line : line.substring(0, MAX_TEXT) + "…";
+        return Excerpt.of(line, MAX_TEXT);
     }
 }

@@ -1,0 +1,47 @@
+package dev.heddle.harness.schedule;
+
+import java.util.Arrays;
+
+/** Shortens the texts of an application's values, so that a line of a report stays readable. */
+public final class Excerpt {
+    /** The number of characters up to which a value is shown whole. */
+    private static final int MAX_VALUE = 160;
+    /** The number of characters that are kept on each side of a difference, and at the beginning of a text. */
+    private static final int CONTEXT = 30;
+
+    private Excerpt() {}
+
+    /** Returns the text or, if it has more than {@code length} characters, its beginning and an ellipsis. */
+    public static String of(String text, int length) {
+        return text.length() <= length
+                ? text
+                : text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length) + "…";
+    }
+
+    /** Returns the text of a value, or its beginning if it is long. */
+    public static String ofValue(String text) {
+        return of(text, MAX_VALUE);
+    }
+
+    /** Returns {@code before -> after}. Of long values, shows only the place where they first differ. */
+    public static String ofChange(String before, String after) {
+        boolean early = Arrays.mismatch(before.toCharArray(), after.toCharArray()) < CONTEXT;
+        return early || Math.max(before.length(), after.length()) <= MAX_VALUE
+                ? ofValue(before) + " -> " + ofValue(after)
+                : contrasted(before, after) + " -> " + contrasted(after, before);
+    }
+
+    /**
+     * Returns a text in one line that shows where it first differs from another text. Leaves out the equal parts of a
+     * long text, and escapes line breaks, because they may be the difference.
+     */
+    public static String contrasted(String text, String other) {
+        String line = Escapes.escape(text);
+        int differs = Arrays.mismatch(line.toCharArray(), Escapes.escape(other).toCharArray());
+        int from = differs - CONTEXT;
+        int to = differs + CONTEXT;
+        return (from <= 2 * CONTEXT ? "" : line.substring(0, CONTEXT) + "…")
+                + line.substring(from <= 2 * CONTEXT ? 0 : from, Math.min(to, line.length()))
+                + (to < line.length() ? "…" : "");
+    }
+}
