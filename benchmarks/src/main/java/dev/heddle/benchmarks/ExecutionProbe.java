@@ -8,7 +8,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.List;
 import java.util.Map;
 
@@ -47,12 +47,12 @@ final class ExecutionProbe implements Probe, AutoCloseable {
     /** Runs one execution and returns the units of work completed. */
     long one() {
         NumberedExecution execution = new NumberedExecution(SEED, next++);
-        Strategy strategy = Strategies.all().get(0).create(settings, execution.rng());
+        StrategyFactory strategies = Strategies.all().get(0);
         steps = 0;
         if (coordinator.world().simulated()) {
-            execution.run(coordinator, strategy, (action, world) -> steps++);
+            execution.run(coordinator, strategies, settings, (action, world) -> steps++);
         } else {
-            coordinator.run(lastSeed(), strategy, (action, world) -> steps++);
+            coordinator.run(lastSeed(), strategies.create(settings, execution.rng()), (action, world) -> steps++);
         }
         return switch (unit) {
             case EXECUTIONS -> 1;

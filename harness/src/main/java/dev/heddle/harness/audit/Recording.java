@@ -48,7 +48,7 @@ public final class Recording {
             for (long i = 0; i < executions; i++) {
                 NumberedExecution execution = new NumberedExecution(seed, i);
                 StepListener listener = begin(i);
-                end(execution.run(coordinator, factory.create(settings, execution.rng()), listener));
+                end(execution.run(coordinator, factory, settings, listener));
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.ExternalAction;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -42,6 +43,11 @@ public record Crash(String node) implements NodeAction {
     @Override
     public String words(UnaryOperator<String> shown) {
         return node + " crashes";
+    }
+
+    @Override
+    public ExternalAction repair() {
+        return new Recover(node);
     }
 
     @Override

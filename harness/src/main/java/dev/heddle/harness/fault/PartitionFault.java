@@ -103,6 +103,11 @@ public final class PartitionFault {
         }
 
         @Override
+        public ExternalAction repair() {
+            return new HealAll();
+        }
+
+        @Override
         public List<Event> milderForms() {
             return List.of(new Reset(from, to));
         }
@@ -211,6 +216,11 @@ public final class PartitionFault {
                     .filter(group -> !group.isEmpty())
                     .toList();
             return left.size() < 2 ? null : new Partition(left);
+        }
+
+        @Override
+        public ExternalAction repair() {
+            return new HealAll();
         }
 
         /** Returns resets of all connections between the groups. */

@@ -1,6 +1,6 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.ExternalAction;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
@@ -24,7 +24,7 @@ public record Pause(String node, long millis) implements TimedNodeFault {
     }
 
     @Override
-    public Event lasting(long otherMillis) {
+    public ExternalAction lasting(long otherMillis) {
         return new Pause(node, otherMillis);
     }
 

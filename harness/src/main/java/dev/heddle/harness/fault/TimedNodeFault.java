@@ -23,9 +23,6 @@ interface TimedNodeFault extends NodeAction {
     /** Returns the length in milliseconds. */
     long millis();
 
-    /** Returns the same fault with another length. */
-    Event lasting(long otherMillis);
-
     /**
      * Creates a {@link FaultKind} whose faults last a random time of up to a minute.
      *
@@ -70,7 +67,7 @@ interface TimedNodeFault extends NodeAction {
 
     @Override
     default List<Event> milderForms() {
-        return Form.rounder(millis()).stream().map(this::lasting).toList();
+        return Form.rounder(millis()).stream().<Event>map(this::lasting).toList();
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.List;
@@ -67,8 +66,7 @@ final class Worker extends Thread {
         current = i;
         executions = executions + 1;
         NumberedExecution execution = new NumberedExecution(options.header().seed(), i);
-        Strategy strategy = options.strategy().create(settings, execution.rng());
-        Outcome outcome = run(execution, strategy);
+        Outcome outcome = run(execution);
         deliveries = deliveries + coordinator.world().deliveries();
         Find find = outcome instanceof Outcome.Passed ? null : find(outcome);
         extent = extent.plus(Extent.ofLast(coordinator, find == null ? null : campaign.causeOf(find)));
@@ -84,13 +82,13 @@ final class Worker extends Thread {
         }
     }
 
-    private Outcome run(NumberedExecution execution, Strategy strategy) {
+    private Outcome run(NumberedExecution execution) {
         try {
             if (!campaign.isCovering()) {
-                return execution.run(coordinator, strategy, StepListener.NONE);
+                return execution.run(coordinator, options.strategy(), settings, StepListener.NONE);
             }
             coverage.begin(coordinator.world(), execution.number());
-            return execution.run(coordinator, strategy, coverage::stepped);
+            return execution.run(coordinator, options.strategy(), settings, coverage::stepped);
         } catch (HookError error) {
             return new Outcome.Faulty(error);
         }

@@ -2,14 +2,19 @@ package dev.heddle.harness.run;
 
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.strategy.FewFaults;
+import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.strategy.WarmUp;
 import dev.heddle.harness.strategy.WithEnd;
 import dev.heddle.harness.strategy.WithPreemptions;
 import dev.heddle.harness.strategy.Workload;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * An execution identified by a campaign's seed and its number. It is reproducible everywhere.
@@ -22,24 +27,34 @@ public record NumberedExecution(long seed, long number) {
         return Rng.ofExecution(seed, number);
     }
 
-    /** Wraps a strategy to add a warm-up, an end and, in simulated time, a time to each choice. */
-    public Strategy complete(Strategy strategy, Coordinator coordinator, Limits limits) {
+    /** Returns the execution's strategy, with a warm-up, an end and, in simulated time, a time for each choice. */
+    public Strategy strategy(StrategyFactory factory, FuzzSettings settings, Coordinator coordinator, Limits limits) {
         Target target = coordinator.target();
         Preferences preferences = target.preferences();
+        boolean simulated = coordinator.world().simulated();
+        Optional<FewFaults> few = FewFaults.draw(settings, simulated ? preferences.reaction() : Duration.ZERO, limits,
+                Rng.ofExecution(Long.reverse(~seed), number));
+        Strategy preempting = new WithPreemptions(factory.create(few.map(FewFaults::rest).orElse(settings), rng()),
+                Rng.ofExecution(Long.reverseBytes(~seed), number));
         Rng phases = Rng.ofExecution(~seed, number);
-        Strategy preempting = new WithPreemptions(strategy, Rng.ofExecution(Long.reverseBytes(~seed), number));
         WithEnd ending = WithEnd.of(preempting, phases, limits, target.settleMillis(), preferences.settleShare());
-        if (!coordinator.world().simulated()) {
+        if (!simulated) {
             return new WarmUp(ending, phases, 0);
+        } else if (few.isPresent()) {
+            WithEnd later = ending.settlingAt(few.get().nanos(), limits);
+            return new WarmUp(few.get().addedTo(timed(later, preferences)), phases, 0);
         }
-        Strategy timed =
-                new InSimulatedTime(ending, Rng.ofExecution(Long.reverse(seed), number), preferences.reaction());
-        return new WarmUp(timed, phases, limits.timed() && target.workload() != Workload.NONE ? ending.nanos() : 0);
+        return new WarmUp(timed(ending, preferences), phases,
+                limits.timed() && target.workload() != Workload.NONE ? ending.nanos() : 0);
+    }
+
+    private Strategy timed(Strategy strategy, Preferences preferences) {
+        return new InSimulatedTime(strategy, Rng.ofExecution(Long.reverse(seed), number), preferences.reaction());
     }
 
     /** Runs the execution. */
-    public Outcome run(Coordinator coordinator, Strategy strategy, StepListener listener) {
-        Strategy complete = complete(strategy, coordinator, coordinator.options().limits());
-        return coordinator.run(NodeRandom.seedOfExecution(seed, number), complete, listener);
+    public Outcome run(Coordinator coordinator, StrategyFactory factory, FuzzSettings settings, StepListener listener) {
+        Strategy strategy = strategy(factory, settings, coordinator, coordinator.options().limits());
+        return coordinator.run(NodeRandom.seedOfExecution(seed, number), strategy, listener);
     }
 }

@@ -36,4 +36,8 @@ public record FuzzSettings(
     public FuzzSettings withWorkload(Workload other) {
         return new FuzzSettings(other, clients, commands, faults, weights);
     }
+
+    FuzzSettings withFaults(Set<FaultKind> others) {
+        return new FuzzSettings(workload, clients, commands, others, weights);
+    }
 }

@@ -41,6 +41,13 @@ public final class WithEnd implements Strategy {
         return new WithEnd(strategy, deliveries, nanos, new Settle(settleMillis));
     }
 
+    /** Returns a copy whose fair end, if it has one, begins at the given time, unless the limits demand it sooner. */
+    public WithEnd settlingAt(long otherNanos, Limits limits) {
+        return settle == null
+                ? this
+                : new WithEnd(before, limits.deliveries() / 2, Math.min(otherNanos, limits.nanos()), settle);
+    }
+
     /** Returns the virtual time after which the strategy ends, or {@link Long#MAX_VALUE}. */
     public long nanos() {
         return nanos;

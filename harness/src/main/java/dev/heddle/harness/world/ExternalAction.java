@@ -7,6 +7,16 @@ public interface ExternalAction extends ReplayableEvent, Action, Event.External 
     /** Returns true if the action is possible now. */
     boolean possible(World world);
 
+    /** Returns the action that ends this fault, or null if it needs none. */
+    default ExternalAction repair() {
+        return null;
+    }
+
+    /** Returns this fault with another length in milliseconds, or unchanged if it has no length. */
+    default ExternalAction lasting(long otherMillis) {
+        return this;
+    }
+
     @Override
     default Action find(World world, Match match) {
         return possible(world) ? this : null;

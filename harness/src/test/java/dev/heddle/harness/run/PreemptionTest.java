@@ -152,7 +152,7 @@ class PreemptionTest {
                 NumberedExecution execution = new NumberedExecution(1, i);
                 List<String> found = new ArrayList<>();
                 Outcome outcome = execution.run(
-                        search, Strategies.all().get(0).create(settings, execution.rng()), new TraceWriter(found::add));
+                        search, Strategies.all().get(0), settings, new TraceWriter(found::add));
                 if (outcome instanceof Outcome.Violated) {
                     finds++;
                     Header header = Header.of("racy", 1, search.world().seed()).withTiming(options.timing());

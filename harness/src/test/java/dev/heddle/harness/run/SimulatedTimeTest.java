@@ -15,17 +15,19 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatedTimeTest {
     private static final Header HEADER = Header.of("toy", 3, 7).withTiming(Timing.SIMULATED);
@@ -43,10 +45,11 @@ class SimulatedTimeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(NetworkKind.class)
-    void findsReplayFromTheirInterventions(NetworkKind network) throws Exception {
-        ToyTarget target = ToyTarget.of(3, Bug.FORGETS);
-        RunOptions options = RunOptions.on(network).withTiming(new Timing(Timing.Model.SIMULATED, Latency.LOSSY));
+    @CsvSource({"FIFO, PT0S", "UDP, PT0S", "FIFO, PT1S"})
+    void findsReplayFromTheirInterventions(NetworkKind network, Duration reaction) throws Exception {
+        ToyTarget target = ToyTarget.of(3, Bug.FORGETS).withReaction(reaction);
+        RunOptions options = RunOptions.on(network).withTiming(new Timing(Timing.Model.SIMULATED, Latency.LOSSY))
+                .withLimits(reaction.isZero() ? Limits.DEFAULT : Limits.ofTime(reaction.multipliedBy(3)));
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), -1, Faults.with(Faults.of(network), ScaleOut.KIND), Map.of());
         int finds = 0;
@@ -54,9 +57,8 @@ class SimulatedTimeTest {
             for (int i = 0; i < 2000 && finds < 100; i++) {
                 NumberedExecution execution = new NumberedExecution(1, i);
                 List<String> steps = new ArrayList<>();
-                Outcome outcome = execution.run(coordinator,
-                        Strategies.all().get(0).create(settings, execution.rng()),
-                        new TraceWriter(steps::add));
+                Outcome outcome =
+                        execution.run(coordinator, Strategies.all().get(0), settings, new TraceWriter(steps::add));
                 if (outcome instanceof Outcome.Violated violated) {
                     finds++;
                     Header header = HEADER.withNetwork(network).withTiming(options.timing())

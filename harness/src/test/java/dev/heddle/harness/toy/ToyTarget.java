@@ -4,6 +4,7 @@ import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.FuzzSettings;
@@ -11,6 +12,7 @@ import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,20 +26,27 @@ import java.util.stream.IntStream;
  * @param onStart runs whenever a node starts, for tests that need a misbehaving node
  * @param claimSuffix supplies a suffix for each claim, for tests that need leaked state
  */
-public record ToyTarget(List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix)
-        implements Target {
+public record ToyTarget(
+        List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix,
+        Preferences preferences) implements Target {
 
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
-        return new ToyTarget(names, bug, (port, node) -> {}, () -> "");
+        return new ToyTarget(names, bug, (port, node) -> {}, () -> "", Preferences.DEFAULT);
     }
 
     public ToyTarget withOnStart(BiConsumer<World, Node> action) {
-        return new ToyTarget(nodes, bug, action, claimSuffix);
+        return new ToyTarget(nodes, bug, action, claimSuffix, preferences);
     }
 
     public ToyTarget withClaimSuffix(Supplier<String> suffix) {
-        return new ToyTarget(nodes, bug, onStart, suffix);
+        return new ToyTarget(nodes, bug, onStart, suffix, preferences);
+    }
+
+    public ToyTarget withReaction(Duration reaction) {
+        return new ToyTarget(nodes, bug, onStart, claimSuffix, new Preferences(
+                preferences.timing(), preferences.commands(), preferences.weights(), preferences.maxClockSkew(),
+                preferences.settleShare(), preferences.limits(), reaction));
     }
 
     @Override

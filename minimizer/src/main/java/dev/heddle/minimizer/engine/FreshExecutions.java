@@ -33,8 +33,7 @@ public record FreshExecutions(
 
     /** Returns the strategy of one execution, with its limits and its fair end. */
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
-        Strategy own = strategies.create(settings.apply(coordinator.target()), execution.rng());
-        Strategy complete = execution.complete(own, coordinator, limits);
+        Strategy complete = execution.strategy(strategies, settings.apply(coordinator.target()), coordinator, limits);
         return world -> limits.deliveriesUsedUp(world) && !world.fairEnd().begun() ? null : complete.choose(world);
     }
 }

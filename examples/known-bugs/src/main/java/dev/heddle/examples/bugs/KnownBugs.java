@@ -81,8 +81,7 @@ public final class KnownBugs {
         try (Coordinator coordinator = new Coordinator(target, invariants, run)) {
             for (int i = 0; i < EXECUTIONS; i++) {
                 NumberedExecution execution = new NumberedExecution(SEED, i);
-                Outcome outcome = execution.run(
-                        coordinator, strategies.create(settings, execution.rng()), StepListener.NONE);
+                Outcome outcome = execution.run(coordinator, strategies, settings, StepListener.NONE);
                 if (outcome instanceof Outcome.Violated) {
                     return "found in execution " + i;
                 } else if (!(outcome instanceof Outcome.Passed)) {

@@ -1,0 +1,105 @@
+package dev.heddle.harness.strategy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.fault.Crash;
+import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.fault.Recover;
+import dev.heddle.harness.fault.Reset;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.world.Action;
+import dev.heddle.harness.world.At;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FewFaultsTest {
+    private static final Duration REACTION = Duration.ofSeconds(30);
+    private static final Limits LIMITS = Limits.ofTime(Duration.ofSeconds(90));
+
+    private static FuzzSettings settings(Map<String, Double> weights, FaultKind... faults) {
+        return new FuzzSettings(Workload.NONE, 0, 0, Set.of(faults), weights);
+    }
+
+    /** Returns the faults and repairs of each of 300 executions that has few faults. */
+    private static List<List<Event>> executions(FuzzSettings settings, Limits limits) {
+        return IntStream.range(0, 300).mapToObj(seed -> FewFaults.draw(settings, REACTION, limits, new Rng(seed)))
+                .flatMap(Optional::stream).map(few -> {
+                    Bench bench = new Bench(5, NetworkKind.FIFO, Timing.SIMULATED);
+                    bench.boot();
+                    bench.world.readiness().set(true);
+                    Strategy strategy = few.addedTo(world -> null);
+                    List<Event> events = new ArrayList<>();
+                    for (Action next = strategy.choose(bench.world); next != null;
+                            next = strategy.choose(bench.world)) {
+                        events.add(next.toEvent());
+                        bench.apply(next);
+                    }
+                    return events;
+                }).toList();
+    }
+
+    @Test
+    void anExecutionHasTwoToFourFaultsAndOnlyTheEnabledRepairs() {
+        List<List<Event>> executions = executions(settings(Map.of(), Crash.KIND), LIMITS);
+
+        assertEquals(Set.of(2, 3, 4), executions.stream().map(List::size).collect(Collectors.toSet()));
+        assertTrue(executions.stream().flatMap(List::stream).allMatch(event -> At.plain(event) instanceof Crash));
+    }
+
+    @Test
+    void theSecondFaultOftenStrikesWhileTheSystemReactsToTheFirst() {
+        List<List<Event>> executions = executions(settings(Map.of(), Crash.KIND), LIMITS);
+
+        long during = executions.stream().map(events -> events.get(1).atNanos() - events.get(0).atNanos())
+                .filter(gap -> gap > REACTION.toNanos() / 6 && gap < REACTION.toNanos()).count();
+        assertTrue(during > executions.size() / 3, during + " of " + executions.size());
+    }
+
+    @Test
+    void healingOneFaultLeavesTheOthers() {
+        assertTrue(executions(settings(Map.of(), PartitionFault.KIND), LIMITS).stream().anyMatch(events ->
+                IntStream.range(3, events.size()).anyMatch(i -> events.get(i - 1).ends(events.get(0))
+                        && events.get(i).atNanos() == events.get(i - 1).atNanos()
+                        && At.plain(events.get(i)).equals(At.plain(events.get(0))))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 600})
+    void theFaultsSpreadOverTheWholeTimeAndNoFurther(int seconds) {
+        Limits limits = Limits.ofTime(Duration.ofSeconds(seconds));
+        long last = executions(settings(Map.of(), Crash.KIND, Recover.KIND), limits).stream().flatMap(List::stream)
+                .mapToLong(Event::atNanos).max().orElseThrow();
+
+        assertTrue(last > limits.nanos() / 2 && last < limits.nanos(), last + " ns");
+    }
+
+    @Test
+    void theUsersWeightOfASeriousFaultDecidesAlone() {
+        assertEquals(List.of(), executions(settings(Map.of("recover", 1.0), Crash.KIND, Recover.KIND), LIMITS));
+    }
+
+    @Test
+    void theOtherStrategyKeepsTheMinorFaults() {
+        FuzzSettings settings = settings(Map.of(), Crash.KIND, Recover.KIND, Reset.KIND);
+        FewFaults few = IntStream.range(0, 20)
+                .mapToObj(seed -> FewFaults.draw(settings, REACTION, LIMITS, new Rng(seed)))
+                .flatMap(Optional::stream).findFirst().orElseThrow();
+
+        assertEquals(Set.of(Reset.KIND), few.rest().faults());
+    }
+}
