@@ -90,11 +90,16 @@ public record MajoritySurvives(String id) implements Invariant {
                     .boxed().toList();
             boolean healthy = group.stream().noneMatch(a -> group.stream().anyMatch(b -> apart[a][b]));
             List<String> removed = group.stream().map(cluster::name).filter(downing.removed()::contains).toList();
-            return removed.isEmpty() || !healthy || group.size() * 2 <= downing.members().size()
+            // A node that was cut off counts even after its removal. Otherwise, a minority that has removed the other
+            // side would be the majority of the remaining members.
+            long all = IntStream.range(0, nodes.length)
+                    .filter(node -> nodes[node].started && apart[by][node]
+                            || downing.members().contains(cluster.name(node))).count();
+            return removed.isEmpty() || !healthy || group.size() * 2 <= all
                     ? null
                     : Violation.of(id, removed, cluster.name(by) + " removes " + String.join(", ", removed) + " ("
-                            + downing.decision() + "), although " + group.size() + " of " + downing.members().size()
-                            + " members, among them these, were always connected");
+                            + downing.decision() + ") from a healthy majority: " + group.size() + " of " + all
+                            + " nodes were always connected");
         }
     }
 }
