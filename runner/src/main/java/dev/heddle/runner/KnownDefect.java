@@ -36,15 +36,18 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
             Set.of("one-singleton", "one-entity", "majority-survives", "available", "reunited");
     private static final List<KnownDefect> ALL = List.of(
             new KnownDefect("two-crashes", "^majority-survives.*DownIndirectlyConnected",
-                    events -> count(events, "crash") > 1 && count(events, "crash") == faults(events).count(),
+                    events -> count(events, "crash|pause") > 1 && hasOnly(events, "crash|recover|pause"),
                     "none yet; restart nodes automatically (akka 32794)"),
-            new KnownDefect("rolling-update", "^one-(singleton|entity)",
-                    events -> count(events, "shutdown") > 1 && count(events, "shutdown") == faults(events).count(),
+            new KnownDefect("rolling-update", "^one-(singleton|entity)", KnownDefect::updatesQuickly,
                     "update the next node 20 s after the last one has left"),
             new KnownDefect("second-failure", "^one-(singleton|entity)", KnownDefect::cutsSoonAfterHeal,
                     "use the resolver strategy lease-majority"),
             new KnownDefect("long-pause", "^one-(singleton|entity)", KnownDefect::pausedLong,
                     "give singletons and shards a lease, or avoid pauses of more than 40 s"),
+            new KnownDefect("slow-leave", "^majority-survives.*DownSelfQuarantinedByRemote",
+                    events -> count(events, "shutdown|pause|cut|partition") > 0,
+                    "shut down within 5 s after leaving the cluster or, with Pekko, set"
+                            + " remote.artery.propagate-harmless-quarantine-events = off (akka 31095)"),
             new KnownDefect("stopped-receptionist", "eceptionist.* threw .*IllegalStateException: Watch",
                     events -> true, "subscribe with a message adapter, not with the actor that has registered"),
             new KnownDefect("stale-store-answer", "ClassCastException.*RememberEntitiesShardStore",
@@ -99,6 +102,18 @@ public record KnownDefect(String id, String violation, Predicate<List<Event>> fa
 
     private static long count(List<Event> events, String verb) {
         return faults(events).filter(event -> is(event, verb)).count();
+    }
+
+    /** Returns true if all faults have one of the verbs, or concern only services. */
+    private static boolean hasOnly(List<Event> events, String verbs) {
+        return faults(events).allMatch(event -> is(event, verbs + "|fail-call|slow-service"));
+    }
+
+    /** Returns true if a node shuts down while the others still remember the last one that has left. */
+    private static boolean updatesQuickly(List<Event> events) {
+        List<Event> shutdowns = faults(events).filter(event -> is(event, "shutdown")).toList();
+        return hasOnly(events, "shutdown") && shutdowns.stream().anyMatch(one -> shutdowns.stream().anyMatch(other ->
+                !one.nodes().equals(other.nodes()) && Math.abs(one.atNanos() - other.atNanos()) < 2 * DECISION_NANOS));
     }
 
     private static boolean cutsSoonAfterHeal(List<Event> events) {

@@ -21,7 +21,10 @@ class KnownDefectTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             rolling-update, 4s shutdown n1; 18s shutdown n2; 20s end
+            rolling-update, 4s shutdown n1; 5s fail-call n2 #1; 18s shutdown n2; 20s end
             none, 4s shutdown n1; 20s end
+            none, 4s shutdown n1; 60s shutdown n2; 62s end
+            none, 4s shutdown n1; 5s sever n2 -> n3; 18s shutdown n2; 50s end
             none, 10s pause n1 50s; 11s end
             long-pause, 10s pause n1 50s; 61s end
             none, 20s partition n1 | n2; 21s heal all; 60s end
@@ -35,6 +38,18 @@ class KnownDefectTest {
         Schedule schedule = schedule(events);
         assertEquals(defect, KnownDefect.of(Violation.of("one-singleton", List.of("n1", "n3"), "twice"), schedule)
                 .map(KnownDefect::id).orElse("none"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            slow-leave, DownSelfQuarantinedByRemote, 2s shutdown n2; 11s shutdown n1; 15s end
+            none, DownSelfQuarantinedByRemote, 2s crash n2; 15s end
+            two-crashes, DownIndirectlyConnected, 5s crash n2; 10s pause n1 28s; 35s end
+            none, DownIndirectlyConnected, 5s crash n2; 6s sever n3 -> n4; 10s crash n1; 35s end
+            """)
+    void theDecisionAndTheFaultsTellWhyAMajorityWasRemoved(String defect, String decision, String events) {
+        assertEquals(defect, KnownDefect.of(Violation.of("majority-survives", List.of("n3"), decision),
+                schedule(events)).map(KnownDefect::id).orElse("none"));
     }
 
     @Test
