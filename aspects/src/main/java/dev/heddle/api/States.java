@@ -5,7 +5,6 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.HookError;
-import dev.heddle.jvm.LockedStateException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -212,8 +211,8 @@ public final class States {
     Map<String, String> readings(Predicate<States> property) {
         try {
             property.test(this);
-        } catch (NodeDownException | LockedStateException unread) {
-            // The values that were read up to then are valid.
+        } catch (RuntimeException unread) {
+            // A property for the end may fail on an earlier state. The values that were read up to then are valid.
         }
         Map<String, String> texts = new LinkedHashMap<>();
         read.forEach((name, value) -> {

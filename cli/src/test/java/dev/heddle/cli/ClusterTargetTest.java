@@ -41,8 +41,8 @@ class ClusterTargetTest {
     /** Defects of Akka and Pekko, see docs/finds.md. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            rolling-update | n3 runs: + singleton job
-            second-failure | n3 resolver: DownIndirectlyConnected [n1, n2]
+            rolling-update | n3 gets HandOverDone from n1.*n3 runs: . singleton job
+            second-failure | n3 resolver: DownIndirectlyConnected .n1, n2.
             two-crashes | resolver: DownIndirectlyConnected
             """)
     void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) throws Exception {
@@ -51,7 +51,7 @@ class ClusterTargetTest {
         CliRun run = heddle("replay", schedule.toString(), "--trace", trace.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         List<String> story = Files.readAllLines(trace).stream().filter(line -> line.matches("# \\d.*")).toList();
-        assertTrue(story.size() < 15 && story.toString().contains(decision), story.toString());
+        assertTrue(story.size() < 15 && story.toString().matches(".*" + decision + ".*"), story.toString());
     }
 
     @ParameterizedTest

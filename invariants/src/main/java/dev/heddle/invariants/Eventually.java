@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -45,6 +46,11 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
         @Override
         public List<Query> queries(Cluster cluster) {
             return property.queries(cluster);
+        }
+
+        @Override
+        public Map<String, String> readings(Cluster cluster) {
+            return property.readings(cluster);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.End;
+import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecord;
@@ -9,8 +10,10 @@ import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.world.Deliver;
 import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.LogLine;
@@ -27,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,20 +39,30 @@ import java.util.stream.Stream;
  * The story of a long execution in at most fifteen lines: the interventions, what they changed, and the violation.
  *
  * <p>The lines are chosen from the changes and steps that may have caused the violation. A change counts if it is
- * missing from the same execution without its faults, or if it is the last change of something that the property read.
- * A step counts if the actor that failed took it, or if it set a timer that led to the exception. If there are too many
- * lines, rare changes are preferred to frequent ones.
+ * missing from the same execution without its faults, if it is the last change of something that the property read, or
+ * if it adds an element that the violation names. A step counts if the actor that failed took it, if it set a timer
+ * that led to the exception, or if its message from another node led to the violation. If there are too many lines,
+ * rare changes are preferred to frequent ones.
  */
 public final class Incident {
 
     private static final int MAX_LINES = 15;
     private static final int MAX_INTERVENTIONS = 8;
     private static final int MAX_STEPS_OF_CULPRIT = 5;
+    private static final int MAX_LOG_LENGTH = 200;
+    private static final int MAX_MESSAGES = 2;
+    private static final int MAX_INTERVENTIONS_IN_LINE = 4;
+    /** All changes of a value that the property reads are told if there are at most this many. */
+    private static final int FEW_CHANGES = 3;
+    /** Matches the package and the outer classes in the name of a class. */
+    private static final Pattern QUALIFIER = Pattern.compile("\\b([a-z]\\w*\\.){2,}(\\w+\\$)*(?=[A-Z]\\w*[\\[({])");
+    /** Matches the address of a process. The group is its host. */
+    private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.])[\\w.]+://[\\w-]+@([\\w.-]+):\\d+");
     /** A timer that fires more often than this is periodic. */
     private static final int PERIODIC = 5;
 
     /** The reasons to include a fact, the strongest first. */
-    private enum Reason { INTERVENTION, EXCEPTION, LAST_CHANGE, CULPRIT, EFFECT, ANSWER, WARNING }
+    private enum Reason { INTERVENTION, EXCEPTION, LAST_CHANGE, CULPRIT, EARLIER_CHANGE, EFFECT, ANSWER, WARNING }
 
     /** @param rivals the number of changes of the same field; a fact with fewer is preferred */
     private record Fact(int step, String text, Reason reason, long rivals) {}
@@ -63,8 +77,14 @@ public final class Incident {
         steps = execution.steps();
         this.violation = violation;
         addInterventions();
-        addChanges(actual.changes(), reference.changes());
-        addCauses();
+        List<Change> changes = actual.changes();
+        int last = steps.size() - 1;
+        if (steps.get(last).output().uncaught() != null) {
+            addCausesOfException(new Outline(execution));
+        } else if (changes.stream().anyMatch(change -> change.step() == last)) {
+            addLastMessages(new Outline(execution));
+        }
+        addChanges(changes, reference.changes());
         addOutput(reference.record());
     }
 
@@ -91,15 +111,26 @@ public final class Incident {
         return new Schedule(schedule.header(), events);
     }
 
+    /** Adds the last interventions, those of one moment in one line, and sums up the earlier ones. */
     private void addInterventions() {
-        int[] chosen = IntStream.range(0, steps.size()).filter(this::isIntervention).toArray();
-        int skipped = chosen.length > MAX_INTERVENTIONS ? chosen.length - MAX_INTERVENTIONS + 1 : 0;
-        if (skipped > 0) {
-            facts.add(new Fact(chosen[0], skipped + " commands and faults, until "
-                    + time(chosen[skipped - 1]), Reason.INTERVENTION, 0));
+        List<List<Integer>> moments = new ArrayList<>();
+        IntStream.range(0, steps.size()).filter(this::isIntervention).forEach(step -> {
+            List<Integer> moment = moments.isEmpty() ? List.of() : moments.get(moments.size() - 1);
+            if (moment.contains(step - 1) && moment.size() < MAX_INTERVENTIONS_IN_LINE
+                    && steps.get(step).nanos() == steps.get(step - 1).nanos()) {
+                moment.add(step);
+            } else {
+                moments.add(new ArrayList<>(List.of(step)));
+            }
+        });
+        int skipped = moments.size() > MAX_INTERVENTIONS ? moments.size() - MAX_INTERVENTIONS + 1 : 0;
+        List<Integer> early = moments.stream().limit(skipped).flatMap(List::stream).toList();
+        if (!early.isEmpty()) {
+            facts.add(new Fact(early.get(0), early.size() + " commands and faults, until "
+                    + time(early.get(early.size() - 1)), Reason.INTERVENTION, 0));
         }
-        IntStream.of(chosen).skip(skipped).forEach(step -> facts.add(
-                new Fact(step, steps.get(step).event().words(UnaryOperator.identity()), Reason.INTERVENTION, 0)));
+        moments.stream().skip(skipped).forEach(moment -> facts.add(new Fact(moment.get(0),
+                moment.stream().map(this::happening).collect(Collectors.joining("; ")), Reason.INTERVENTION, 0)));
     }
 
     private boolean isIntervention(int step) {
@@ -117,17 +148,26 @@ public final class Incident {
         Arrays.setAll(period, step -> (step == 0 ? 0 : period[step - 1]) + (isIntervention(step) ? 1 : 0));
         Map<List<Object>, List<Change>> groups = new LinkedHashMap<>();
         Map<String, Long> counts = changes.stream().collect(Collectors.groupingBy(Change::name, Collectors.counting()));
-        Predicate<Change> decisive = change -> last.containsValue(change)
+        Predicate<Change> decisive = change -> isNamedByViolation(change) || last.containsValue(change)
                 && (change.node().isEmpty() || counts.get(change.name()) < MAX_LINES);
-        changes.stream().filter(decisive.or(change -> !usual.contains(signature(change)))).forEach(change ->
-                groups.computeIfAbsent(List.of(period[change.step()], change.name(), change.words()),
-                        key -> new ArrayList<>()).add(change));
+        Predicate<Change> rare = change -> change.node().isEmpty() && counts.get(change.name()) <= FEW_CHANGES;
+        changes.stream().filter(decisive.or(rare).or(change -> !usual.contains(signature(change)))).forEach(change ->
+                groups.computeIfAbsent(List.of(rare.test(change) ? -change.step() : period[change.step()],
+                        change.name(), change.words()), key -> new ArrayList<>()).add(change));
         for (List<Change> group : groups.values()) {
             Change first = group.get(0);
             String nodes = group.stream().map(Change::node).distinct().sorted().collect(Collectors.joining(", "));
-            facts.add(new Fact(first.step(), (nodes + " " + first.name()).strip() + ": " + first.words(),
-                    group.stream().anyMatch(decisive) ? Reason.LAST_CHANGE : Reason.EFFECT, counts.get(first.name())));
+            Reason reason = group.stream().anyMatch(decisive) ? Reason.LAST_CHANGE
+                    : rare.test(first) ? Reason.EARLIER_CHANGE
+                    : Reason.EFFECT;
+            facts.add(new Fact(first.step(), (nodes + " " + first.name()).strip() + ": " + first.words(), reason,
+                    counts.get(first.name())));
         }
+    }
+
+    private boolean isNamedByViolation(Change change) {
+        return violation.nodes().contains(change.node())
+                && change.added().stream().anyMatch(element -> violation.detail().endsWith(" " + element));
     }
 
     private static String signature(Change change) {
@@ -137,12 +177,8 @@ public final class Incident {
     /**
      * Adds the steps that led to an exception: those of the failing actor, and those that set a timer which led to it.
      */
-    private void addCauses() {
+    private void addCausesOfException(Outline outline) {
         int last = steps.size() - 1;
-        if (steps.get(last).output().uncaught() == null) {
-            return;
-        }
-        Outline outline = new Outline(execution);
         StepWords words = new StepWords(steps, delivery -> false);
         for (int step = last; outline.cause(step) >= 0 && !isPeriodic(step); step = outline.cause(step)) {
             if (EventShape.handover(steps.get(step).event()) instanceof Fire fire) {
@@ -161,6 +197,25 @@ public final class Incident {
                         + (step == last ? "throws an exception" : words.effects(steps.get(step))), Reason.CULPRIT, 0)));
     }
 
+    /** Adds the last messages between nodes in the chain of causes that ends with the last step. */
+    private void addLastMessages(Outline outline) {
+        int[] chain = IntStream.iterate(steps.size() - 1, step -> step >= 0,
+                step -> EventShape.handover(steps.get(step).event()) instanceof Fire ? -1 : outline.cause(step))
+                .toArray();
+        Set<Event> told = new HashSet<>();
+        for (int step : chain) {
+            if (told.size() < MAX_MESSAGES && EventShape.handover(steps.get(step).event()) instanceof Deliver deliver
+                    && isBetweenNodes(deliver.message()) && told.add(deliver)) {
+                facts.add(new Fact(step, deliver.words(EventShape::kind), Reason.CULPRIT, 0));
+            }
+        }
+    }
+
+    private boolean isBetweenNodes(Event.Envelope message) {
+        String from = Event.nodeOf(message.from());
+        return execution.nodes().contains(from) && !from.equals(message.receivingNode());
+    }
+
     private String happening(int step) {
         return steps.get(step).event().words(UnaryOperator.identity());
     }
@@ -171,9 +226,10 @@ public final class Incident {
                         && other.owner().equals(fire.owner()) && other.timer().equals(fire.timer()));
     }
 
-    /** Adds the answers to clients, the restarts, and the first of each warning that the reference lacks. */
+    /** Adds the answers and restarts. Adds each error once, and each warning that the reference lacks. */
     private void addOutput(ExecutionRecord reference) {
-        Set<String> told = reference.steps().stream().flatMap(Incident::warnings).map(Incident::shape)
+        Set<String> told = reference.steps().stream().flatMap(Incident::warnings)
+                .filter(line -> !line.level().equals("ERROR")).map(Incident::shape)
                 .collect(Collectors.toCollection(HashSet::new));
         for (int i = 0; i < steps.size(); i++) {
             int step = i;
@@ -181,6 +237,9 @@ public final class Incident {
             if (node != null && node.before() != null && node.before().shown() && !node.after().shown()
                     && !isIntervention(step)) {
                 facts.add(new Fact(step, node.node() + " has ended, and starts again", Reason.EFFECT, MAX_LINES));
+            }
+            if (steps.get(step).event() instanceof Recover && !isIntervention(step)) {
+                facts.add(new Fact(step, happening(step), Reason.EARLIER_CHANGE, 0));
             }
             steps.get(step).output().answers().forEach(answer -> facts.add(new Fact(step,
                     Event.nodeOf(answer.from()) + " answers " + answer.client() + ": " + answer.text(),
@@ -198,18 +257,21 @@ public final class Incident {
         return line.text().replaceAll("\\[[^\\]]*\\]|[0-9]", "");
     }
 
-    private static String firstSentence(LogLine line) {
-        return line.text().split("(?<=.{40})\\. |\\.$", 2)[0];
+    /** Returns the beginning of a log line, with the names of nodes instead of their addresses. */
+    private String firstSentence(LogLine line) {
+        String text = ADDRESS.matcher(line.text()).replaceAll(address -> execution.nodes().contains(address.group(1))
+                ? "$1" : "$0");
+        return Excerpt.of(text.split("(?<=.{40})\\. |\\.$", 2)[0], MAX_LOG_LENGTH);
     }
 
     private List<String> lines() {
         Comparator<Fact> importance = Comparator.comparing(Fact::reason).thenComparingLong(Fact::rivals)
                 .thenComparingInt(fact -> fact.reason == Reason.EFFECT ? effectsBefore(fact.step) : -fact.step);
         Stream<String> told = facts.stream().sorted(importance).limit(MAX_LINES - 1)
-                .sorted(Comparator.comparingInt(Fact::step))
+                .sorted(Comparator.comparingInt(Fact::step).thenComparingInt(facts::indexOf))
                 .map(fact -> (fact.step + 1) + ". [" + time(fact.step) + "] " + fact.text + ".");
         return Stream.concat(told, Stream.of(violation.invariant() + " is violated: " + violation.detail() + "."))
-                .toList();
+                .map(line -> QUALIFIER.matcher(line).replaceAll("")).toList();
     }
 
     /**
