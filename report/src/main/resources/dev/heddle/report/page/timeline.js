@@ -2,7 +2,7 @@
 
 const MAX_STRIPS = 4;
 const MARKS_PER_LANE = 200;
-const PIN_PERCENT = 2.8;
+const PIN_PIXELS = 17;
 
 function secondsOf(step) { return parseFloat(step.time); }
 
@@ -28,6 +28,11 @@ function spansOf(changes, last) {
     });
   }
   return spans;
+}
+
+/** Names the links that are cut after a step: by the step itself if it is a partition. */
+function labelOfCuts(step) {
+  return step.kind === "partition" ? step.event.replace(/^partition /, "") : "cut " + step.cuts.join(", ");
 }
 
 class Timeline {
@@ -75,7 +80,7 @@ class Timeline {
 
   #network(story) {
     const changes = this.execution.steps.filter(step => step.lane === null && !step.byRule).map(step => ({
-      step: step.step, labels: step.cuts ? [step.event.replace(/^partition /, "")] : []}));
+      step: step.step, labels: step.cuts ? [labelOfCuts(step)] : []}));
     if (changes.length > 0) {
       const track = this.#lane("network", "");
       this.#strip(spansOf(changes, this.execution.count), () => "bad", track);
@@ -92,7 +97,8 @@ class Timeline {
     const status = moments.sort((a, b) => a - b).map(step => ({step, labels: [this.#status(index, step)]}));
     this.#strip(spansOf(status, execution.count),
       label => label === "not running" ? "bad" : /^(Up|running)$/.test(label) ? "" : "odd", track);
-    const runs = spansOf(values("runs").map(({step, value}) => {
+    const ends = execution.lives[index].filter(life => !life.up).map(life => ({step: life.from, value: null}));
+    const runs = spansOf([...values("runs"), ...ends].sort((a, b) => a.step - b.step).map(({step, value}) => {
       const all = elementsOf(value);
       const entities = all.filter(each => each.startsWith("entity "));
       return {step, labels: entities.length <= 2 ? all
@@ -101,7 +107,17 @@ class Timeline {
     const rowOf = span => span.label.replace(/^\d+ /, "");
     [...new Set(runs.map(rowOf))].slice(0, MAX_STRIPS)
       .forEach(row => this.#strip(runs.filter(span => rowOf(span) === row), () => "runs", track));
-    this.#marks(execution.onLane[index].map(number => execution.step(number)), story, track);
+    const steps = execution.onLane[index].map(number => execution.step(number));
+    this.#pauses(steps.filter(step => step.kind === "pause"), track);
+    this.#marks(steps, story, track);
+  }
+
+  #pauses(steps, track) {
+    const strip = steps.length === 0 ? null : html("div", "strip", null, track);
+    for (const step of steps) {
+      const seconds = Math.min(parseFloat(step.event.split(" ").at(-1)), this.end - secondsOf(step));
+      this.#button("band bad", "paused", step.step, step.words, strip).style.width = 100 * seconds / this.end + "%";
+    }
   }
 
   /** Returns a node's status after a step, in its own view, and the members that it cannot reach. */
@@ -111,7 +127,7 @@ class Timeline {
     const members = elementsOf(this.execution.state(index, step).find(each => each.field === "members")?.value ?? null);
     const lost = members.filter(each => each.endsWith("unreachable")).map(each => each.split(" ")[0]);
     const own = members.find(each => each.startsWith(name + " "))?.split(" ")[1] ?? "running";
-    return lost.length === 0 ? own : `${own}, without ${lost.join(", ")}`;
+    return lost.length === 0 ? own : `${own}, cannot reach ${lost.join(", ")}`;
   }
 
   /** Plots the share of the reruns that fail if they differ from this execution only after a moment. */
@@ -137,20 +153,25 @@ class Timeline {
   #marks(steps, story, track) {
     const strip = html("div", "strip marks", null, track);
     const taken = new Set();
-    let free = 0;
+    const pinned = steps.filter(step => story.includes(step.step));
     for (const step of steps) {
       const warning = step.log?.find(line => line.level === "WARN" || line.level === "ERROR");
       const place = Math.round(this.#percent(step.step) * MARKS_PER_LANE / 100);
       if (story.includes(step.step)) {
         const pin = this.#button("pin", String(story.indexOf(step.step) + 1), step.step, step.words, strip);
-        const left = Math.max(free, this.#percent(step.step));
-        pin.style.left = Math.min(left, 100) + "%";
-        free = left + PIN_PERCENT;
+        pin.style.left = this.#placeOfPin(pinned, pinned.indexOf(step));
       } else if ((warning || FAULTS.has(step.kind)) && !taken.has(place)) {
         taken.add(place);
         this.#button(warning ? "warning" : "warning bad", "!", step.step, warning?.text ?? step.words, strip);
       }
     }
+  }
+
+  /** Returns the position of a pin in CSS: at its time, unless it must make room for the others in its lane. */
+  #placeOfPin(steps, index) {
+    const lowerBounds = steps.slice(0, index + 1)
+      .map((step, i) => `${this.#percent(step.step)}% + ${(index - i) * PIN_PIXELS}px`);
+    return `min(max(${lowerBounds.join(", ")}), 100% - ${(steps.length - 1 - index) * PIN_PIXELS}px)`;
   }
 
   #button(className, text, step, title, parent) {
