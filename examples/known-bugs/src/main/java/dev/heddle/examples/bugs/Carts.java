@@ -1,5 +1,7 @@
 package dev.heddle.examples.bugs;
 
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
@@ -19,14 +21,19 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import java.io.Serializable;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * An ordinary application that is not written for any bug: sharded, persistent carts that passivate when they are
- * checked out, and a singleton. It has only ready-made properties.
+ * checked out, a singleton, and some work at shutdown. It has only ready-made properties.
  */
 final class Carts {
     private static final EntityTypeKey<CartCommand> KEY = EntityTypeKey.create(CartCommand.class, "Cart");
     private static final String RESOLVER = "akka.cluster.sbr.SplitBrainResolverProvider";
+    private static final int FLUSH_SECONDS = 8;
 
     private Carts() {}
 
@@ -36,6 +43,7 @@ final class Carts {
                         akka.actor.allow-java-serialization = on
                         akka.persistence.journal.plugin = akka.persistence.journal.inmem
                         akka.cluster.sharding.remember-entities = on
+                        akka.coordinated-shutdown.phases.before-actor-system-terminate.timeout = 10s
                         akka.cluster.downing-provider-class = "%s"
                         """.formatted(setup.option("downing", "CLASS", "the downing provider", RESOLVER)))
                 .clientsAsk(
@@ -49,6 +57,9 @@ final class Carts {
     }
 
     private static Object start(ActorSystem<Void> system) {
+        Supplier<CompletionStage<Done>> flush = () -> new CompletableFuture<Done>()
+                .completeOnTimeout(Done.getInstance(), FLUSH_SECONDS, TimeUnit.SECONDS);
+        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "flush", flush);
         ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "billing"));
         return ClusterSharding.get(system).init(Entity.of(KEY, entity ->
                 Behaviors.setup(context -> new PersistentCart(entity, context.getSelf()))));
