@@ -26,10 +26,8 @@ import org.junit.jupiter.api.Test;
 class ClusterTest {
     private static final String DOWN_AFTER_TIMEOUT =
             "pekko.cluster.downing-provider-class = \"" + DownAfterTimeout.class.getName() + "\"";
-    /** Makes every node a seed node. A lone seed node would form a second cluster each time it restarted. */
-    private static final String SEED_NODES = """
-            pekko.cluster.seed-nodes = ["pekko://theatre@a:7355", "pekko://theatre@b:7355", "pekko://theatre@c:7355"]
-            """;
+    /** Lets nodes join as with Cluster Bootstrap. A first seed node that restarts alone forms a second cluster. */
+    private static final String NO_SEED_NODES = "pekko.cluster.seed-nodes = []";
 
     private static Scenario job() {
         return Scenario.cluster(3, system ->
@@ -68,7 +66,7 @@ class ClusterTest {
 
     @Test
     void seatsStayAvailable() {
-        passes(() -> seats(Seat::create).config(SEED_NODES).staysAvailable(Duration.ofMinutes(1)));
+        passes(() -> seats(Seat::create).config(NO_SEED_NODES).staysAvailable(Duration.ofMinutes(1)));
     }
 
     @Test
@@ -119,7 +117,7 @@ class ClusterTest {
     @Test
     void allNodesCountTheSameVisitors() {
         passes(() -> Scenario.cluster(3, system -> system.systemActorOf(Visitors.create(), "door", Props.empty()))
-                .config(SEED_NODES)
+                .config(NO_SEED_NODES)
                 .clientsSend(rng -> "visitor")
                 .eventually("data-converges", Duration.ofMinutes(2), States::dataConverges)
                 .tolerates("partition"));
