@@ -111,7 +111,7 @@ public final class Incident {
         return new Schedule(schedule.header(), events);
     }
 
-    /** Adds the last interventions, those of one moment in one line, and sums up the earlier ones. */
+    /** Adds the interventions, those of one moment in one line. If there are many, prefers late ones and faults. */
     private void addInterventions() {
         List<List<Integer>> moments = new ArrayList<>();
         IntStream.range(0, steps.size()).filter(this::isIntervention).forEach(step -> {
@@ -123,10 +123,12 @@ public final class Incident {
                 moments.add(new ArrayList<>(List.of(step)));
             }
         });
+        moments.sort(Comparator.comparing(
+                moment -> moment.stream().anyMatch(step -> !steps.get(step).event().faultFree())));
         int skipped = moments.size() > MAX_INTERVENTIONS ? moments.size() - MAX_INTERVENTIONS + 1 : 0;
-        List<Integer> early = moments.stream().limit(skipped).flatMap(List::stream).toList();
+        List<Integer> early = moments.stream().limit(skipped).flatMap(List::stream).sorted().toList();
         if (!early.isEmpty()) {
-            facts.add(new Fact(early.get(0), early.size() + " commands and faults, until "
+            facts.add(new Fact(early.get(0), early.size() + " other commands and faults, until "
                     + time(early.get(early.size() - 1)), Reason.INTERVENTION, 0));
         }
         moments.stream().skip(skipped).forEach(moment -> facts.add(new Fact(moment.get(0),
