@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Injects two to four serious faults at the pace at which the target reacts to them, and leaves commands and minor
  * faults to another strategy.
  *
- * <p>Most failures of distributed systems need at most three faults (Yuan et al., OSDI 2014), but each must strike
+ * <p>Most failures of distributed systems need at most three events (Yuan et al., OSDI 2014). Often a fault must strike
  * while the system still deals with an earlier one. Faults at independent times rarely do that, and if they are
  * frequent, so few nodes keep running that the properties require nothing. Here, each fault or repair follows the one
  * before it after a very short gap or within the reaction time. Then the system has time to show the consequences.
