@@ -37,7 +37,7 @@ record ActorView(Object actor, Object state, int starts) implements NodeView {
     }
 
     private boolean hasFields() {
-        return isValue() || state == actor && !state.getClass().getName().matches("(java|scala)\\..*");
+        return isValue() || state == actor && !isIn("java.") && !isIn("scala.");
     }
 
     private boolean isValue() {
@@ -45,7 +45,11 @@ record ActorView(Object actor, Object state, int starts) implements NodeView {
     }
 
     private boolean isCaseClass() {
-        return state instanceof Product && !state.getClass().getName().startsWith("scala.");
+        return state instanceof Product && !isIn("scala.");
+    }
+
+    private boolean isIn(String packagePrefix) {
+        return state.getClass().getName().startsWith(packagePrefix);
     }
 
     @Override

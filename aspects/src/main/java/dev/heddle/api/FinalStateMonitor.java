@@ -59,7 +59,9 @@ final class FinalStateMonitor implements FairEndMonitor {
 
     @Override
     public Map<String, String> readings(Cluster cluster) {
-        return states(cluster).readings(property);
+        States states = states(cluster);
+        states.violates(property);
+        return states.readings(false);
     }
 
     private States states(Cluster cluster) {

@@ -52,7 +52,8 @@ record StateProperty(String id, Definition scenario, Supplier<Predicate<States>>
 
         @Override
         public Map<String, String> readings(Cluster cluster) {
-            return new States(cluster, scenario.nodes(), history).readings(holds);
+            States states = new States(cluster, scenario.nodes(), history);
+            return states.readings(states.violates(holds));
         }
     }
 }

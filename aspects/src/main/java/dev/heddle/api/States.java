@@ -20,6 +20,8 @@ public final class States {
     private static final String CLIENTS = "clients";
     /** The number of most recent answers that a violation shows. */
     private static final int MAX_SHOWN = 3;
+    /** The number of starts in the view of a service, which runs on no node. */
+    private static final int SERVICE = 0;
 
     private final Cluster cluster;
     private final List<String> nodes;
@@ -98,7 +100,7 @@ public final class States {
                     + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
         }
         S state = service.state();
-        read.put(service.toString(), new ActorView(state, state, 1));
+        read.put(service.toString(), new ActorView(state, state, SERVICE));
         return state;
     }
 
@@ -207,12 +209,23 @@ public final class States {
         return Violation.of(id, names, values.isEmpty() ? "the property does not hold" : values);
     }
 
-    /** Evaluates a property, and returns the values that it has read, with each field of an actor on its own. */
-    Map<String, String> readings(Predicate<States> property) {
+    /** Evaluates a property for its {@link #readings}. Returns true if it was evaluated and does not hold. */
+    boolean violates(Predicate<States> property) {
         try {
-            property.test(this);
+            return !property.test(this);
         } catch (RuntimeException unread) {
             // A property for the end may fail on an earlier state. The values that were read up to then are valid.
+            return false;
+        }
+    }
+
+    /**
+     * Returns the values that have been read, with each field of an actor on its own. Rendering an actor is slow, and
+     * most steps of a cluster are Akka's own. So actors are left out after such a step, unless it is the last.
+     */
+    Map<String, String> readings(boolean lastStep) {
+        if (!lastStep && !cluster.ranApplication()) {
+            read.values().removeIf(value -> value instanceof ActorView view && view.starts() != SERVICE);
         }
         Map<String, String> texts = new LinkedHashMap<>();
         read.forEach((name, value) -> {

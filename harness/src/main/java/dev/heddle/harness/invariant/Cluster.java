@@ -57,6 +57,11 @@ public interface Cluster {
         return 0;
     }
 
+    /** Returns false if the last step ran no actor, task or thread of the application. */
+    default boolean ranApplication() {
+        return true;
+    }
+
     /** Returns the unhandled exception of a node in the last step, or null. */
     Failure failure();
 

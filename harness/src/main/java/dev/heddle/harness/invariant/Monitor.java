@@ -27,7 +27,10 @@ public interface Monitor {
         return List.of();
     }
 
-    /** Returns the values that the property reads now, as texts by their names. Explanations show how they change. */
+    /**
+     * Returns the values that the property reads now, as texts by their names. Explanations show how they change.
+     * Values that the last step cannot have changed may be left out.
+     */
     default Map<String, String> readings(Cluster cluster) {
         return Map.of();
     }

@@ -113,6 +113,7 @@ public final class Port {
      */
     public void continues(Endpoint owner, Pending handled) {
         context.begin(owner, handled);
+        context.runsApplication();
     }
 
     /** Returns the {@linkplain Pending#serial serial number} that the next message, timer or task will get. */
@@ -140,6 +141,7 @@ public final class Port {
 
     /** Reports that a handler of the target is about to run. Throws the injected exception, if there is one. */
     public void enters() {
+        context.runsApplication();
         failures.enters();
     }
 

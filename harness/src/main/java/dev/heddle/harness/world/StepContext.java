@@ -27,6 +27,7 @@ final class StepContext {
     private Endpoint running;
     private Pending handled;
     private int acted;
+    private boolean ranApplication;
 
     StepContext(boolean simulated) {
         this.simulated = simulated;
@@ -49,6 +50,7 @@ final class StepContext {
     void nextStep() {
         acted = NOBODY;
         deliveriesBefore = deliveries;
+        ranApplication = false;
     }
 
     /**
@@ -60,6 +62,7 @@ final class StepContext {
         receiver.steps++;
         running = receiver;
         handled = pending;
+        ranApplication |= pending == null || pending instanceof Task && !pending.isInternal();
         acted(receiver.node());
     }
 
@@ -79,6 +82,16 @@ final class StepContext {
     /** Sets the acting node of the step. */
     void acted(Node node) {
         acted = node.index();
+    }
+
+    /** Records that code of the application runs in this step. */
+    void runsApplication() {
+        ranApplication = true;
+    }
+
+    /** Returns false if this step has only passed messages on, or run the actors and tasks of libraries. */
+    boolean ranApplication() {
+        return ranApplication;
     }
 
     /** Advances the clock to a time, unless the time is in the past. */

@@ -305,6 +305,11 @@ public final class World implements Cluster {
     }
 
     @Override
+    public boolean ranApplication() {
+        return context.ranApplication();
+    }
+
+    @Override
     public long lastFaultNanos() {
         return failures.lastFaultNanos();
     }
