@@ -14,7 +14,9 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.jar.JarFile;
 
 /**
@@ -34,6 +36,7 @@ final class TargetClassLoader extends ClassLoader {
     private final Library library;
     private final Scopes scopes;
     private final TargetClasses classes;
+    private final Queue<Class<?>> ofClassPath = new ConcurrentLinkedQueue<>();
     private final Map<Integer, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
     /** The manifests of all jars, or null until they are needed. Each actor system reads them when it starts. */
@@ -73,6 +76,11 @@ final class TargetClassLoader extends ClassLoader {
 
     Scope scope(String className) {
         return scopes.of(className.replace('.', '/'));
+    }
+
+    /** Returns the classes of the application that have been loaded so far. */
+    List<Class<?>> applicationClasses() {
+        return ofClassPath.stream().filter(type -> scope(type.getName()) == Scope.APPLICATION).toList();
     }
 
     private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {
@@ -138,6 +146,9 @@ final class TargetClassLoader extends ClassLoader {
                 stored.isGenerated() ? null : domains.computeIfAbsent(stored.source(), this::domainOf);
         Class<?> defined = defineClass(name, stored.buffer(), stored.offset(), stored.length(), domain);
         IdentityHashes.assignByName(defined);
+        if (!stored.isGenerated()) {
+            ofClassPath.add(defined);
+        }
         return defined;
     }
 

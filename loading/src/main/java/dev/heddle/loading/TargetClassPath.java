@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -105,9 +106,9 @@ public final class TargetClassPath implements AutoCloseable {
         return Library.on(entries) == Library.PEKKO;
     }
 
-    /** Sets the code that runs once, before the classes of a new class path are woven, which takes seconds. */
-    public static void beforeWeaving(Runnable notice) {
-        TargetClasses.BEFORE_WEAVING.set(notice);
+    /** Sets the receiver of a note that is given once, before a new class path is woven, which takes seconds. */
+    public static void beforeWeaving(Consumer<String> notes) {
+        TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new class path; later runs start faster"));
     }
 
     private static List<Path> jarsIn(Path folder) {
@@ -153,6 +154,16 @@ public final class TargetClassPath implements AutoCloseable {
     /** Returns true if a class, named with dots, is in a folder or in a jar that uses the actor library. */
     public boolean isApplication(String className) {
         return SimulatedJvm.outside(() -> loader.scope(className) == Scope.APPLICATION);
+    }
+
+    /**
+     * Returns true if another scenario can use these classes. That is not so while a thread runs a simulation with
+     * them, for example in a handler that hangs, or if the application has static state that outlives an execution.
+     */
+    public boolean isReusable() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getContextClassLoader() == loader)
+                && loader.applicationClasses().stream().noneMatch(LastingState::isIn);
     }
 
     /** Returns the names of the classes in a folder or jar, with dots and sorted. */

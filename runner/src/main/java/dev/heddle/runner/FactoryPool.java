@@ -22,6 +22,10 @@ public final class FactoryPool {
             this.factory = factory;
             this.worker = worker;
         }
+
+        boolean isTaken() {
+            return worker != null && worker.isAlive();
+        }
     }
 
     /** @param load returns a factory with a new class loader; it is called once now */
@@ -40,10 +44,17 @@ public final class FactoryPool {
         return take(Thread.currentThread());
     }
 
+    /** Returns true if all workers have ended. */
+    boolean isIdle() {
+        synchronized (entries) {
+            return entries.stream().noneMatch(Entry::isTaken);
+        }
+    }
+
     private TargetFactory take(Thread worker) {
         synchronized (entries) {
             for (Entry entry : entries) {
-                if (entry.worker == null || !entry.worker.isAlive()) {
+                if (!entry.isTaken()) {
                     entry.worker = worker;
                     return entry.factory;
                 }

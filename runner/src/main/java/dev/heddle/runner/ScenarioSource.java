@@ -8,8 +8,12 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /** The source of a user's scenario. Each factory has its own class loader. */
 public final class ScenarioSource implements TargetSource {
@@ -17,7 +21,7 @@ public final class ScenarioSource implements TargetSource {
     private static final String SCENARIO_TARGETS = "dev.heddle.akka.ScenarioTargets";
 
     private final String scenario;
-    private final List<Path> classPath;
+    private final Supplier<TargetClassPath> open;
     private final List<TargetClassPath> targetPaths = new CopyOnWriteArrayList<>();
     private final FactoryPool factories;
 
@@ -27,8 +31,19 @@ public final class ScenarioSource implements TargetSource {
      * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
     public ScenarioSource(String scenario, List<Path> classPath) {
+        this(scenario, classPath, new ConcurrentLinkedQueue<>());
+    }
+
+    /**
+     * Loads a scenario with the class loaders that earlier scenarios have {@linkplain #release released}, and with new
+     * ones if there are too few.
+     *
+     * @param spare a thread-safe queue of open class paths with the same jars and folders
+     */
+    public ScenarioSource(String scenario, List<Path> classPath, Queue<TargetClassPath> spare) {
         this.scenario = scenario;
-        this.classPath = classPath;
+        open = () -> Objects.requireNonNullElseGet(
+                spare.poll(), () -> TargetClassPath.open(classPath, getClass().getClassLoader()));
         factories = new FactoryPool(this::load);
     }
 
@@ -76,11 +91,11 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    /** Returns a factory with a new class loader, which nobody else gets. */
-    public TargetFactory load() {
+    /** Returns a factory with a class loader that nobody else gets. */
+    private TargetFactory load() {
         TargetClassPath targetPath = null;
         try {
-            targetPath = TargetClassPath.open(classPath, getClass().getClassLoader());
+            targetPath = open.get();
             TargetFactory factory = factory(targetPath, scenario);
             targetPaths.add(targetPath);
             return factory;
@@ -98,6 +113,14 @@ public final class ScenarioSource implements TargetSource {
                         + "; does the class path have other versions of its libraries?", e);
             }
             throw e;
+        }
+    }
+
+    /** Adds the class loaders that other scenarios can use to a queue. This source must not be used afterwards. */
+    public void release(Queue<TargetClassPath> spare) {
+        if (factories.isIdle()) {
+            targetPaths.stream().filter(TargetClassPath::isReusable).forEach(spare::add);
+            targetPaths.clear();
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -219,7 +220,7 @@ public final class Check {
      * @param caller a class whose loader finds the application
      */
     public List<TestCase> cases(ScenarioName scenario, Class<?> caller, Verdict verdict) {
-        LoadedScenario loaded = new LoadedScenario(scenario.id(), TestClassPath.of(caller));
+        LoadedScenario loaded = new LoadedScenario(scenario.id(), caller);
         Corpus schedules = new Corpus(corpus, scenario::isNamedBy);
         List<TestCase> cases = new ArrayList<>();
         for (Path file : only == null ? schedules.schedules() : List.of(only)) {
@@ -261,10 +262,15 @@ public final class Check {
         return resolved.withTiming(Choices.timing(timing, latency, resolved.target()));
     }
 
-    /** Finds and configures the target of a schedule. A scenario that hangs is an error of the test. */
+    /** Finds and configures the target of a schedule. */
     static ResolvedTarget open(TargetSource source, Header header) {
+        return guarded(() -> ResolvedTarget.open(source, header, ""));
+    }
+
+    /** Loads or configures a scenario. A scenario that hangs is an error of the test. */
+    static <T> T guarded(Callable<T> work) {
         try {
-            return HangGuard.open(() -> ResolvedTarget.open(source, header, ""));
+            return HangGuard.open(work);
         } catch (UncontrolledException hung) {
             throw new UsageException(hung.getMessage() + "; " + hung.behavior().remedy(), hung.getCause());
         }

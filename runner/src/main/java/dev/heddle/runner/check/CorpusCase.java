@@ -2,7 +2,6 @@ package dev.heddle.runner.check;
 
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 
@@ -22,7 +21,7 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
             throw new StaleScheduleException(file + " belongs to " + header.target() + ", this test checks "
                     + scenario.id());
         }
-        ResolvedTarget target = Check.open(loaded, header);
-        verdict.announce(name + ": ", new ScheduleJudge(file, schedule, target, verdict.replay(file)).judge());
+        verdict.announce(name + ": ", loaded.judge(source ->
+                new ScheduleJudge(file, schedule, Check.open(source, header), verdict.replay(file)).judge()));
     }
 }

@@ -12,11 +12,21 @@ import dev.heddle.runner.Verifier;
 import java.nio.file.Path;
 
 /** Verifies schedules with newly loaded classes. */
-record FreshLoaderVerifier(LoadedScenario scenario, Verdict verdict) implements Verifier {
+final class FreshLoaderVerifier implements Verifier {
+    private final LoadedScenario scenario;
+    private final Verdict verdict;
+    /** Null until the first find. */
+    private TargetFactory factory;
+
+    FreshLoaderVerifier(LoadedScenario scenario, Verdict verdict) {
+        this.scenario = scenario;
+        this.verdict = verdict;
+    }
+
     @Override
     public Verification verify(Path file, Schedule schedule) {
         try {
-            TargetFactory factory = scenario.forReplays();
+            factory = factory == null ? scenario.fresh() : factory;
             ResolvedTarget target = Check.open(() -> factory, schedule.header());
             Outcome outcome = new Replay(schedule, false, 1, false)
                     .run(target.target(), target.invariants()).outcome();

@@ -8,20 +8,25 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunFiles;
+import dev.heddle.runner.TargetSource;
 import java.nio.file.Path;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
 record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements Runnable {
     @Override
     public void run() {
-        ResolvedTarget target = check.open(loaded, scenario);
+        verdict.announce("", loaded.judge(this::search));
+    }
+
+    private CaseResult search(TargetSource source) {
+        ResolvedTarget target = check.open(source, scenario);
         CampaignOptions options = check.campaign(target);
         RunContext context =
                 new RunContext(Verdict.NOTES, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
         RunFiles files = RunFiles.in(folder(), options.header(), Verdict.NOTES::note);
         FuzzRun.Plan plan = new FuzzRun.Plan(options, false, Long.MAX_VALUE, Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
-        verdict.announce("", new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target));
+        return new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target);
     }
 
     /** Returns the test's folder below the output folder of the build. */

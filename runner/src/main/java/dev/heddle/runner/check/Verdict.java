@@ -1,6 +1,7 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
@@ -25,6 +26,10 @@ public record Verdict(String testClass, String method, StackTraceElement[] stack
 
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
+
+    static {
+        TargetClassPath.beforeWeaving(NOTES::note);
+    }
 
     /** Returns the builder for a test method. The stack trace of failures contains only this method. */
     public static Verdict ofMethod(String testClass, String method) {
