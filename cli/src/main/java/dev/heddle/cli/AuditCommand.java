@@ -69,6 +69,7 @@ final class AuditCommand extends Subcommand {
             Header header = opened.header();
             AuditPlan plan = new AuditPlan(opened, schedule, search.runOptions(header, opened.target()),
                     search.strategy(header.timing()), search.settings(opened.target(), header), executions);
+            status().begins(record == null ? "recording and comparing executions" : "recording executions");
             if (record != null) {
                 return recordOnly(plan);
             }

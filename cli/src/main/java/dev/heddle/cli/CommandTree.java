@@ -1,6 +1,9 @@
 package dev.heddle.cli;
 
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -19,6 +22,24 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         usageHelpWidth = 100)
 final class CommandTree implements Runnable {
+    private static final String COMPLETION = "completion";
+    /** The subcommands by their names, in the order of the help. */
+    private static final Map<String, Supplier<Object>> COMMANDS = new LinkedHashMap<>();
+
+    static {
+        COMMANDS.put("fuzz", () -> Output.withOptions(new FuzzCommand()));
+        COMMANDS.put("test", () -> Output.withOptions(new TestCommand()));
+        COMMANDS.put("merge", () -> Output.withOptions(new MergeCommand()));
+        COMMANDS.put("replay", () -> Output.withOptions(new ReplayCommand()));
+        COMMANDS.put("minimize", () -> Output.withOptions(new MinimizeCommand()));
+        COMMANDS.put("debug", () -> Output.withOptions(new DebugCommand()));
+        COMMANDS.put("report", () -> Output.withOptions(new ReportCommand()));
+        COMMANDS.put("export", ExportCommand::new);
+        COMMANDS.put("audit", () -> Output.withOptions(new AuditCommand()));
+        COMMANDS.put("list", () -> Output.withOptions(new ListCommand()));
+        COMMANDS.put(COMPLETION, AutoComplete.GenerateCompletion::new);
+    }
+
     final Environment environment;
     final Output output;
 
@@ -30,24 +51,33 @@ final class CommandTree implements Runnable {
         this.output = output;
     }
 
-    /** Returns the root command with all subcommands. */
-    static CommandLine of(Environment environment, Output output) {
-        return new CommandLine(new CommandTree(environment, output))
-                .addSubcommand(Output.withOptions(new FuzzCommand()))
-                .addSubcommand(Output.withOptions(new TestCommand()))
-                .addSubcommand(Output.withOptions(new MergeCommand()))
-                .addSubcommand(Output.withOptions(new ReplayCommand()))
-                .addSubcommand(Output.withOptions(new MinimizeCommand()))
-                .addSubcommand(Output.withOptions(new DebugCommand()))
-                .addSubcommand(Output.withOptions(new ReportCommand()))
-                .addSubcommand(new ExportCommand())
-                .addSubcommand(Output.withOptions(new AuditCommand()))
-                .addSubcommand(Output.withOptions(new ListCommand()))
-                .addSubcommand("completion", new AutoComplete.GenerateCompletion())
-                .setOut(new PrintWriter(environment.out(), true))
+    /** Runs a command line, and returns its exit code. */
+    static int execute(Environment environment, Output output, String... arguments) {
+        CommandLine root = new CommandLine(new CommandTree(environment, output));
+        // Reading the annotations of all commands takes a tenth of the time of a replay.
+        if (arguments.length > 0 && COMMANDS.containsKey(arguments[0]) && !arguments[0].equals(COMPLETION)) {
+            root.addSubcommand(arguments[0], COMMANDS.get(arguments[0]).get());
+        } else {
+            addAll(root);
+        }
+        ErrorReporter errors = new ErrorReporter(output);
+        return root.setOut(new PrintWriter(environment.out(), true))
                 .setErr(new PrintWriter(environment.err(), true))
-                .setParameterExceptionHandler(new ErrorReporter(output))
-                .setExecutionExceptionHandler(new ErrorReporter(output));
+                .setParameterExceptionHandler((wrong, all) -> {
+                    // The message may name the other commands that have this option.
+                    addAll(root);
+                    return errors.handleParseException(wrong, all);
+                })
+                .setExecutionExceptionHandler(errors)
+                .execute(arguments);
+    }
+
+    private static void addAll(CommandLine root) {
+        COMMANDS.forEach((name, command) -> {
+            if (!root.getSubcommands().containsKey(name)) {
+                root.addSubcommand(name, command.get());
+            }
+        });
     }
 
     @Override

@@ -80,6 +80,7 @@ final class DebugCommand extends Subcommand {
         try (Coordinator coordinator =
                 new Coordinator(opened.target(), opened.target().invariants(opened.invariants()), options)) {
             heartbeat.of(coordinator);
+            status().begins("replaying " + subject);
             Session session = new Session(coordinator, opened.target(), header, events);
             session.goTo(at);
             readCommands(session, events.size());
@@ -95,6 +96,7 @@ final class DebugCommand extends Subcommand {
     }
 
     private void readCommands(Session session, int events) {
+        status().clear();
         try (TerminalConsole terminal = terminal(session)) {
             Screen screen = terminal != null ? terminal : (style, line) -> output().line(line);
             Interpreter interpreter = new Interpreter(session, screen);

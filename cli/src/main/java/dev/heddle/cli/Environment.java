@@ -4,6 +4,7 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.runner.FreshJvmVerifier;
 import dev.heddle.runner.ResolvedTarget;
@@ -15,6 +16,7 @@ import dev.heddle.runner.process.Launch;
 import java.io.Console;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +32,27 @@ record Environment(
         PrintStream err,
         Catalog catalog,
         FreshJvm freshJvm,
-        Interrupts interrupts) {
+        Interrupts interrupts,
+        StatusLine status) {
+    /** Creates an environment without a terminal. */
+    Environment(
+            InputStream in, PrintStream out, PrintStream err, Catalog catalog, FreshJvm freshJvm,
+            Interrupts interrupts) {
+        this(in, out, err, catalog, freshJvm, interrupts, StatusLine.hidden());
+    }
+
+    /** Returns this environment with a status line on its terminal. */
+    Environment showingStatus() {
+        StatusLine shown = new StatusLine(err, WallClock::nanos);
+        shown.keepDrawing();
+        Charset charset = System.console().charset();
+        return new Environment(in, shown.sharedWith(out, charset), shown.sharedWith(err, charset), catalog, freshJvm,
+                interrupts, shown);
+    }
+
     /** Finds and configures a target. */
     ResolvedTarget open(Header header, ClassPathOption classPath) {
+        status.begins("loading " + header.target());
         List<Path> paths = classPath.paths();
         List<String> list = new ArrayList<>(List.of("list", header.target()));
         list.addAll(classPath.arguments());

@@ -111,7 +111,7 @@ final class FuzzCommand extends Subcommand {
         try (ResolvedTarget resolved = environment().open(header, configuration)) {
             CampaignOptions options = options(resolved);
             long minimizeNanos = DurationOption.nanos("--minimize-time", minimizeTime);
-            TerminalListener listener = new TerminalListener(output(), this::tell);
+            TerminalListener listener = new TerminalListener(output(), status(), this::tell);
             RunFiles files = RunFiles.below(out, header, listener::note);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
@@ -119,7 +119,7 @@ final class FuzzCommand extends Subcommand {
                     new FuzzRun.Plan(options, coverage, minimizes() ? minimizeNanos : 0, processes, accepted());
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
-            FuzzResult result = listener.during(() -> new FuzzRun(context, resolved, files, plan).run());
+            FuzzResult result = new FuzzRun(context, resolved, files, plan).run();
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
             int exit = report(report, json(report, resolved), files);
             if (result.finds().isEmpty()) {

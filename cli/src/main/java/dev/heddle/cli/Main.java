@@ -26,8 +26,13 @@ public final class Main {
         Environment environment = new Environment(
                 System.in, System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
                 new Interrupts());
+        // The script knows if standard error is a terminal too; a JVM cannot tell.
+        if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")
+                && !Arrays.asList(arguments).contains("--quiet")) {
+            environment = environment.showingStatus();
+        }
         // Actors may print, but standard output belongs to the result, which may be one JSON object.
-        PrintStream actors = unclosable(System.err);
+        PrintStream actors = unclosable(environment.err());
         System.setOut(actors);
         System.setErr(actors);
         start(arguments, environment);
@@ -68,7 +73,8 @@ public final class Main {
         Output output = new Output(environment.out(), environment.err(), all);
         environment.interrupts().lastWords(output::interrupted);
         if (!output.quiet() && (Environment.hasTerminal() || Launch.isInBuild())) {
-            TargetClassPath.beforeWeaving(() -> output.remark("preparing a new class path; later runs start faster"));
+            // The Maven plugin holds back lines that begin with "heddle: " until the end, so its note has no prefix.
+            TargetClassPath.beforeWeaving(Launch.isInBuild() ? output::note : output::remark);
         }
         ErrorReporter failures = new ErrorReporter(output);
         environment.interrupts().onExit(failures::exited);
@@ -79,7 +85,7 @@ public final class Main {
                             + "'; set the environment variable LC_ALL to C.UTF-8");
                 }
             }
-            return CommandTree.of(environment, output).execute(arguments);
+            return CommandTree.execute(environment, output, arguments);
         } catch (UsageException e) {
             return failures.handleExecutionException(e, null, null);
         } catch (Throwable e) {
@@ -89,6 +95,7 @@ public final class Main {
     }
 
     private static void halt(Environment environment, int exit) {
+        environment.status().close();
         environment.freshJvm().abandonAll();
         BundledJars.deleteTemporaryFiles();
         environment.out().flush();

@@ -36,7 +36,7 @@ final class MergeCommand extends Subcommand {
         arguments.addAll(PartFile.read(files.get(0)).arguments());
         arguments.addAll(List.of("--out", out));
         files.forEach(file -> arguments.addAll(List.of("--merged", file.toString())));
-        return CommandTree.of(environment(), output()).execute(arguments.toArray(String[]::new));
+        return CommandTree.execute(environment(), output(), arguments.toArray(String[]::new));
     }
 
     private static List<Path> files(Path folder) {

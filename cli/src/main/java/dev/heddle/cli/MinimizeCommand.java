@@ -56,15 +56,15 @@ final class MinimizeCommand extends Subcommand {
         Schedule schedule = checks.read(file).schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
-            TerminalListener listener = new TerminalListener(output(), find -> {});
+            TerminalListener listener = new TerminalListener(output(), status(), find -> {});
             RunFiles files = RunFiles.below(out, schedule.header(), listener::note);
             RunContext context = new RunContext(listener, environment().control(), verifier());
             Minimization.Terms terms =
                     new Minimization.Terms(
                             resolved.target().faults(), FreshExecutions.BY_DEFAULT, options, Distribution.NONE);
             Header header = schedule.header().withNodes(resolved.header().nodes());
-            MinimizedFind result = listener.during(() -> new Minimization(context, resolved, files, terms)
-                    .run(new Schedule(header, schedule.events()), 0));
+            MinimizedFind result =
+                    new Minimization(context, resolved, files, terms).run(new Schedule(header, schedule.events()), 0);
             Path page = !result.replayable() || environment().interrupts().requested()
                     ? null
                     : new ReportFile(context, resolved, files, null)

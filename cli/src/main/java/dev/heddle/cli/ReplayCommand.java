@@ -130,6 +130,7 @@ final class ReplayCommand extends Subcommand {
                 : read.withHeader(read.schedule().header().withBugs(TargetOptions.ids(bugs)));
         Header header = source.schedule().header();
         try (ResolvedTarget resolved = environment().open(header, classPath)) {
+            status().begins("replaying " + Path.of(file).getFileName());
             boolean compared = !lenient && bugs.isEmpty() && Files.exists(SecondHashes.beside(Path.of(file)));
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(

@@ -15,4 +15,8 @@ abstract class Subcommand implements Callable<Integer> {
     final Output output() {
         return root.output;
     }
+
+    final StatusLine status() {
+        return root.environment.status();
+    }
 }

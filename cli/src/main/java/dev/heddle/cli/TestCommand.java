@@ -88,7 +88,7 @@ final class TestCommand extends Subcommand {
         }
         UsageException.requirePositive("--executions", executions);
         RunFiles.requireWritable(out.toString());
-        TerminalListener listener = new TerminalListener(output(), find -> {});
+        TerminalListener listener = new TerminalListener(output(), status(), find -> {});
         List<Schedule> kept = schedule == null ? SuiteOptions.corpus(corpus) : List.of(SuiteOptions.read(schedule));
         List<TestSelection> classes = schedule == null
                 ? discover(paths)
@@ -100,10 +100,7 @@ final class TestCommand extends Subcommand {
         SuiteOptions options =
                 new SuiteOptions(paths, seed, schedule == null ? executions : 0, kept, out, this::replayCommand);
         List<TestVerdict> verdicts = new SuiteRun(options, listener, environment().control())
-                .run(classes, jobs.count(), ofClass -> {
-                    listener.clear();
-                    tell(ofClass);
-                });
+                .run(classes, jobs.count(), this::tell);
         if (!environment().control().stopRequested()) {
             requireAll(classes, verdicts);
         }
@@ -111,6 +108,7 @@ final class TestCommand extends Subcommand {
     }
 
     private List<TestSelection> discover(List<Path> paths) {
+        status().begins("looking for tests");
         try {
             TargetClassPath.requireUsable(scanned);
         } catch (LoadingException e) {

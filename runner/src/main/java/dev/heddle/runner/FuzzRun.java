@@ -204,7 +204,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             List<String> lines = new ArrayList<>(plan.distribution().processes(counts));
             lines.add(String.format(
                     Locale.ROOT, "%s, %.0f s", Quantity.of(counts.executions(), "execution"), nanos() / 1e9));
-            context.listener().progress(() -> String.join("\n", lines));
+            context.listener().progress(String.join("\n", lines));
         }
     }
 }

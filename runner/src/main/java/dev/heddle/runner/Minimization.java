@@ -49,6 +49,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * @param number the 0-based index of the find in its run
      */
     public MinimizedFind run(Schedule schedule, int number) {
+        context.listener().begins("minimizing");
         ProgressListener progress = new ProgressListener(schedule, RunFiles.name("minimized", number, ""));
         try {
             return saved(progress, minimized(schedule, progress));
@@ -147,7 +148,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
                 return;
             }
             this.best = best;
-            context.listener().progress(() -> String.format(Locale.ROOT, "minimizing (%s): %s, %s", stage,
+            context.listener().progress(String.format(Locale.ROOT, "minimizing (%s): %s, %s", stage,
                     best.schedule().length(), Quantity.of(replays, "replay")));
             if (WallClock.nanos() - savedNanos > SAVE_EVERY_NANOS) {
                 saveBest();

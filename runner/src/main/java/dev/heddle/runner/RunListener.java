@@ -1,14 +1,12 @@
 package dev.heddle.runner;
 
-import java.util.function.Supplier;
-
 /** Receives the progress of a run. */
 public interface RunListener {
     /** Called when a find has been saved and verified, before it is minimized. */
     default void found(SavedFind find) {}
 
     /** Called several times a second with the current status. */
-    default void progress(Supplier<String> status) {}
+    default void progress(String status) {}
 
     /** Called before work that takes seconds and reports no progress. */
     default void begins(String work) {}

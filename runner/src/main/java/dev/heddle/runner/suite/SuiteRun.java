@@ -3,6 +3,7 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
+import dev.heddle.runner.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +77,7 @@ public final class SuiteRun {
             try {
                 return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                listener.progress(() -> status);
+                listener.progress(status);
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
