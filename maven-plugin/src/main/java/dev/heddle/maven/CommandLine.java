@@ -19,6 +19,12 @@ import java.util.function.Consumer;
  * @param log receives the lines of standard error
  */
 record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consumer<String> log) {
+    /**
+     * The flags for a command of less than about 20 s, in which the optimizing compiler costs more than it gains.
+     * Without that compiler, the JVM would reserve too little room for code.
+     */
+    static final List<String> SHORT_RUN = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
+
     /** Flags for every child JVM. The first two silence the warnings of JDK 24+ about Unsafe. */
     private static final List<String> OWN_FLAGS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",

@@ -144,11 +144,18 @@ final class FuzzMojo extends HeddleMojo {
                 .putAll("--invariant", invariants).putAll("--skip-invariant", skipInvariants)
                 .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs)
                 .put("--out", out()).put("--as-test", corpus()).add(keep ? List.of("--as-test-keep") : List.of());
-        ResultJson json = heddle(options);
         String name = "fuzz seed " + seedOfAll
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))
                 + (time == null ? "" : ", " + time);
+        getLog().info("running " + scenario + ", " + name);
+        ResultJson json = heddle(options, isShort(limit) ? CommandLine.SHORT_RUN : List.of());
         Case result = json.testCase(name);
         return json.has("report") ? result.shownIn(json.text("report")) : result;
+    }
+
+    /** Returns true if a search probably takes seconds. Clusters and HTTP servers have much longer executions. */
+    private boolean isShort(Long limit) {
+        return limit != null && limit <= DEFAULT_EXECUTIONS && project().getArtifacts().stream()
+                .noneMatch(artifact -> artifact.getArtifactId().matches("(akka|pekko)-(remote|http-core)_.*"));
     }
 }

@@ -93,11 +93,6 @@ abstract class HeddleMojo extends AbstractMojo {
 
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
 
-    /** Runs a CLI command. Returns its JSON. */
-    final ResultJson heddle(Options options) throws IOException {
-        return heddle(options, List.of());
-    }
-
     /** Runs a CLI command in a JVM with further flags. Returns its JSON. */
     final ResultJson heddle(Options options, List<String> flags) throws IOException {
         return commandLine(flags).run(complete(options.add(List.of("--json"))));

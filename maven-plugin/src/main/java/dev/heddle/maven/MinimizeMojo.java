@@ -27,7 +27,7 @@ final class MinimizeMojo extends HeddleMojo {
     @Override
     void run() throws IOException, MojoExecutionException {
         Options options = new Options("minimize", schedule).put("--time", time).put("--jobs", jobs).put("--out", out());
-        ResultJson json = heddle(options);
+        ResultJson json = heddle(options, List.of());
         ResultJson minimized = json.object("minimized");
         if (minimized.text("schedule").isEmpty()) {
             requireNoErrors(List.of(json.text("message")));

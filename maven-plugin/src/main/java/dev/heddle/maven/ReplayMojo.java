@@ -60,7 +60,7 @@ final class ReplayMojo extends HeddleMojo {
         Files.createDirectories(base().resolve(page).getParent());
         Files.deleteIfExists(base().resolve(page));
         try {
-            heddle(new Options("report", failed.name()).put("--output", page));
+            heddle(new Options("report", failed.name()).put("--output", page), CommandLine.SHORT_RUN);
         } catch (IOException e) {
             getLog().warn("cannot write a page about " + failed.name() + ": " + e.getMessage());
         }
@@ -89,7 +89,7 @@ final class ReplayMojo extends HeddleMojo {
     }
 
     private List<ResultJson> replay(List<String> files) throws IOException, MojoExecutionException {
-        ResultJson json = heddle(new Options("replay", "--as-test").add(files));
+        ResultJson json = heddle(new Options("replay", "--as-test").add(files), CommandLine.SHORT_RUN);
         List<ResultJson> all = json.objects("schedules");
         if (all.isEmpty()) {
             requireNoErrors(List.of(json.text("message")));
