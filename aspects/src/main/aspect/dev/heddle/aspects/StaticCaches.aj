@@ -62,6 +62,22 @@ public aspect StaticCaches {
         }
     }
 
+    /** A part of a configuration that remembers its hash code. */
+    public interface Hashed {}
+
+    declare parents : com.typesafe.config.impl.SimpleConfigObject implements Hashed;
+
+    private transient int Hashed.hash;
+
+    /** Listing the settings in a part of a configuration hashes everything below that part, which never changes. */
+    @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "hashCode", optional = true)
+    int around(Hashed part) : execution(int com.typesafe.config.impl.SimpleConfigObject.hashCode()) && this(part) {
+        if (part.hash == 0) {
+            part.hash = proceed(part);
+        }
+        return part.hash;
+    }
+
     /** Each actor system also merges its settings with the defaults, which they contain already. */
     @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "mergedWithObject", optional = true)
     Object around(ConfigObject own, Object fallback) :

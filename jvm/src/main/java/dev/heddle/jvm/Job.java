@@ -9,6 +9,7 @@ public abstract class Job {
     /** The result of {@link #next} that the engine can choose now, or null while no thread is free. */
     Pending offered;
     final Runnable turn = () -> pool.run(this);
+    final Runnable work = this::run;
 
     /** Returns the message, timer or task that {@link #run} will handle. */
     protected abstract Pending next();

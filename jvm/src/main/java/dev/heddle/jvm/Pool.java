@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 
 /**
  * A pool with a fixed number of threads. Jobs get a thread in the order of their arrival, and the engine chooses among
@@ -154,7 +155,7 @@ public final class Pool implements Executor {
         job.offered = null;
         job.pool = null;
         try {
-            workers.run(owner, job::run);
+            workers.run(owner, job.work);
         } finally {
             release();
         }

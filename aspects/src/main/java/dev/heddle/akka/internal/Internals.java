@@ -29,7 +29,8 @@ public final class Internals {
         return type.cast(read(object, field));
     }
 
-    private static Object read(Object object, Field field) {
+    /** Returns the value of a field, which may be private. */
+    public static Object read(Object object, Field field) {
         try {
             field.setAccessible(true);
             return field.get(object);

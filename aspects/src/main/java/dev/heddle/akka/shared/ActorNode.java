@@ -19,6 +19,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A node that is a top-level actor, as the scenario sees it. */
 final class ActorNode implements NodeContext {
@@ -27,9 +28,8 @@ final class ActorNode implements NodeContext {
     private final NodeSlot slot;
     private final Surroundings surroundings;
     private final NodeRef ref;
-    /** The name of {@link #view} in error messages. */
-    private final String viewHook;
-    private final Function<Object, NodeView> view;
+    /** Reads the state of the running actor. */
+    private final Supplier<NodeView> view;
     private final NodeActor factory;
 
     /** @param all the nodes by name */
@@ -43,8 +43,10 @@ final class ActorNode implements NodeContext {
         // Akka compares references by path and uid, so the uid must be the same in all runs and incarnations.
         ref = new NodeRef(host, host.system().guardian().path().child(name()).withUid(node.index() + 1), slot);
         surroundings.all.put(name(), ref);
-        viewHook = "the state of " + name();
-        view = definition.view(this);
+        String hook = "the state of " + name();
+        Function<Object, NodeView> stateOf = definition.view(this);
+        Supplier<NodeView> state = () -> stateOf.apply(TypedActors.instance(actor()));
+        view = () -> Hooks.call(hook, state);
         factory = new NodeActor(definition.actor(name()), this);
     }
 
@@ -95,10 +97,7 @@ final class ActorNode implements NodeContext {
 
     /** Returns the node's state, or null if its actor is not running. */
     NodeView view() {
-        Actor actor = actor();
-        return actor == null
-                ? null
-                : slot.process.observe(() -> Hooks.call(viewHook, () -> view.apply(TypedActors.instance(actor))));
+        return actor() == null ? null : slot.process.observe(view);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import scala.Function0;
 
 /**
@@ -27,6 +28,16 @@ public final class Texts {
     private static final String STATE_TIMEOUT = "akka.actor.FSM$TimeoutMarker";
     private static final String WRAPPER = "akka.actor.Scheduler$$anon$";
     private static final String ASK = "akka.pattern.PromiseActorRef$";
+    /** The field in which a wrapper of the scheduler keeps its function or message; null for other classes. */
+    private static final ClassValue<Field> WRAPPED = new ClassValue<>() {
+        @Override
+        protected Field computeValue(Class<?> type) {
+            return !type.getName().startsWith(WRAPPER) ? null : Stream.of(type.getDeclaredFields())
+                    .filter(field -> field.getType() == Function0.class || field.getType() == Runnable.class
+                            || field.getName().startsWith("message$"))
+                    .findFirst().orElse(null);
+        }
+    };
 
     private final BinaryOperator<String> names;
     private final Function<Object, String> custom;
@@ -125,26 +136,10 @@ public final class Texts {
      * Returns the function that a timer runs, or the message that it sends. In some versions, Akka's scheduler wraps
      * them before they get here.
      */
-    public static Object content(Runnable body) {
-        Object content = body;
-        while (content.getClass().getName().startsWith(WRAPPER)) {
-            Object inner = wrapped(content);
-            if (inner == null) {
-                return content;
-            }
-            content = inner;
-        }
-        return content;
-    }
-
-    private static Object wrapped(Object wrapper) {
-        for (Field field : wrapper.getClass().getDeclaredFields()) {
-            if (field.getType() == Function0.class || field.getType() == Runnable.class
-                    || field.getName().startsWith("message$")) {
-                return Internals.read(wrapper, field.getName());
-            }
-        }
-        return null;
+    public static Object content(Object body) {
+        Field wrapped = WRAPPED.get(body.getClass());
+        Object inner = wrapped == null ? null : Internals.read(body, wrapped);
+        return inner == null ? body : content(inner);
     }
 
     /** Returns true if the timer's body is the timeout of an ask. */

@@ -13,6 +13,7 @@ import dev.heddle.harness.world.World;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import scala.Function0;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
@@ -31,6 +32,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     /** The time from which ticks are counted. */
     private final long startNanos;
     private boolean closed;
+    private final BooleanSupplier isOpen = () -> !closed;
 
     private VirtualScheduler(ActorHost host, long tickNanos) {
         this.host = host;
@@ -92,7 +94,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
             throw new IllegalStateException("the scheduler was shut down");
         }
         Endpoint owner = Activity.owner();
-        return owner == null ? null : new AkkaTimer.Plan(host.process(owner.node()), job, executor, () -> !closed);
+        return owner == null ? null : new AkkaTimer.Plan(host.process(owner.node()), job, executor, isOpen);
     }
 
     /** Rounds a delay up to whole ticks, as Akka does. */

@@ -63,7 +63,7 @@ public final class BareHashes {
 
     /** Returns the text of an object without the identity hashes in it. */
     static String replaced(String text, Object object) {
-        if (!hasHexRun(text) || isValue(object) || !CANDIDATE.matcher(text).find()) {
+        if (!hasHexWord(text) || isValue(object) || !CANDIDATE.matcher(text).find()) {
             return text;
         }
         Set<String> hashes = new HashSet<>();
@@ -74,13 +74,24 @@ public final class BareHashes {
         return CANDIDATE.matcher(text).replaceAll(found -> hashes.contains(found.group()) ? REPLACEMENT : "$0");
     }
 
-    /** Returns true if a text has enough hexadecimal digits in a row. This is much faster than the pattern. */
-    private static boolean hasHexRun(String text) {
+    /** Returns true if a text has a word of enough hexadecimal digits. This is much faster than the pattern. */
+    private static boolean hasHexWord(String text) {
         int run = 0;
-        for (int i = 0; i < text.length() && run < MIN_DIGITS; i++) {
-            run = HexFormat.isHexDigit(text.charAt(i)) ? run + 1 : 0;
+        for (int i = 0; i <= text.length(); i++) {
+            char next = i < text.length() ? text.charAt(i) : ' ';
+            if (HexFormat.isHexDigit(next)) {
+                run++;
+            } else if (run >= MIN_DIGITS && !isLetter(next) && (run == i || !isLetter(text.charAt(i - run - 1)))) {
+                return true;
+            } else {
+                run = 0;
+            }
         }
-        return run == MIN_DIGITS;
+        return false;
+    }
+
+    private static boolean isLetter(char character) {
+        return character >= 'a' && character <= 'z' || character >= 'A' && character <= 'Z';
     }
 
     /** Returns true for strings, numbers, actor references and other values of libraries, which show no hash. */

@@ -38,6 +38,9 @@ public final class StableText {
         if (stable.indexOf('@') < 0) {
             return stable;
         }
-        return IDENTITY_HASH.matcher(LOADER_HASH.matcher(stable).replaceAll("$1")).replaceAll("");
+        if (stable.contains("loader ")) {
+            stable = LOADER_HASH.matcher(stable).replaceAll("$1");
+        }
+        return IDENTITY_HASH.matcher(stable).replaceAll("");
     }
 }

@@ -232,7 +232,10 @@ public final class Network {
 
     private void lose(Predicate<Message> selected) {
         List<Message> lost = new ArrayList<>();
-        channels.forEach(channel -> channel.discard(message -> selected.test(message) && lost.add(message)));
+        Predicate<Message> loses = message -> selected.test(message) && lost.add(message);
+        for (Channel channel : channels) {
+            channel.discard(loses);
+        }
         refresh();
         lost.forEach(Message::lost);
     }

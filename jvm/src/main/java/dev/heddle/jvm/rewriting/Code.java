@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -34,13 +35,24 @@ final class Code implements Opcodes {
      * project may select an old ASM.
      */
     static ClassNode read(byte[] bytes, int options) {
-        ByteBuffer copy = ByteBuffer.wrap(bytes.clone());
-        int version = copy.getInt(VERSION_OFFSET);
-        copy.putInt(VERSION_OFFSET, V17);
         ClassNode type = new ClassNode();
-        new ClassReader(copy.array()).accept(type, options);
-        type.version = version;
+        reader(bytes).accept(type, options);
+        type.version = ByteBuffer.wrap(bytes).getInt(VERSION_OFFSET);
         return type;
+    }
+
+    /**
+     * Returns the bytes of a changed class. Its constants keep the positions that they have in the original, because
+     * the JVM needs quadratic time to redefine a class whose constants have moved.
+     */
+    static byte[] write(ClassNode type, byte[] original) {
+        ClassWriter writer = new ClassWriter(reader(original), ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private static ClassReader reader(byte[] bytes) {
+        return new ClassReader(ByteBuffer.wrap(bytes.clone()).putInt(VERSION_OFFSET, V17).array());
     }
 
     static InsnList of(AbstractInsnNode... instructions) {
