@@ -3,9 +3,7 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +23,7 @@ class CanaryTest {
         arguments[2] = "--classpath";
         arguments[3] = "target/test-classes";
         System.arraycopy(more, 0, arguments, 4, more.length);
-        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+        return CliRun.distribution(arguments);
     }
 
     @ParameterizedTest
@@ -73,7 +71,7 @@ class CanaryTest {
     @Test
     void suggestsADottedNameForANameWithSlashes() {
         String wrong = "com/example/Shop.class";
-        CliRun run = CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", wrong,
+        CliRun run = CliRun.distribution("fuzz", wrong,
                 "--classpath", "target/test-classes", "--out", out.toString());
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("did you mean com.example.Shop?"), run.err());
@@ -89,8 +87,7 @@ class CanaryTest {
 
     @Test
     void theClassPathMustExist() {
-        CliRun run = CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
-                "fuzz", "a.B", "--classpath", "nowhere.jar");
+        CliRun run = CliRun.distribution("fuzz", "a.B", "--classpath", "nowhere.jar");
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("nowhere.jar"), run.toString());
     }

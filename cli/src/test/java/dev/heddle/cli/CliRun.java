@@ -27,11 +27,15 @@ record CliRun(int exit, String out, String err) {
         return with(ToyMain.catalog(), ToyMain.freshJvm(), arguments);
     }
 
+    /** Runs the program with the bundled targets. */
+    static CliRun distribution(String... arguments) {
+        return with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+    }
+
     /** Runs the program with the scenarios of these tests on the class path. */
     static CliRun withTestClasses(String... arguments) {
-        return with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
-                Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
-                        .toArray(String[]::new));
+        return distribution(Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
+                .toArray(String[]::new));
     }
 
     /** Fuzzes a scenario of the package {@code dev.heddle.cases}, with more options that are separated by spaces. */

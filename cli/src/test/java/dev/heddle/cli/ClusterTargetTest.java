@@ -1,11 +1,10 @@
 package dev.heddle.cli;
 
+import static dev.heddle.cli.CliRun.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,18 +22,14 @@ class ClusterTargetTest {
     @TempDir
     private Path folder;
 
-    private static CliRun heddle(String... arguments) {
-        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
-    }
-
     @Test
     void shortStabilityGivesTwoSingletons() throws IOException {
         Path schedule = SCHEDULES.resolve("uneven-links.schedule");
-        assertEquals(ExitCode.VIOLATION, heddle("replay", schedule.toString()).exit());
+        assertEquals(ExitCode.VIOLATION, distribution("replay", schedule.toString()).exit());
 
         Path recommended = folder.resolve("recommended.schedule");
         Files.writeString(recommended, Files.readString(schedule).replace("\"1s\"", "\"20s\""));
-        CliRun run = heddle("replay", "--lenient", recommended.toString());
+        CliRun run = distribution("replay", "--lenient", recommended.toString());
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
@@ -48,7 +43,7 @@ class ClusterTargetTest {
     void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) throws Exception {
         Path schedule = SCHEDULES.resolve(defect + ".schedule");
         Path trace = folder.resolve("trace");
-        CliRun run = heddle("replay", schedule.toString(), "--trace", trace.toString());
+        CliRun run = distribution("replay", schedule.toString(), "--trace", trace.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         List<String> story = Files.readAllLines(trace).stream().filter(line -> line.matches("# \\d.*")).toList();
         assertTrue(story.size() < 15 && story.toString().matches(".*" + decision + ".*"), story.toString());
@@ -60,7 +55,7 @@ class ClusterTargetTest {
         String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
         Path slow = Files.writeString(folder.resolve("slow.schedule"),
                 twoCrashes.substring(0, twoCrashes.indexOf("\nat ")) + "\nat 20s " + fault + "\nat 58s end\n");
-        CliRun run = heddle("replay", slow.toString());
+        CliRun run = distribution("replay", slow.toString());
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
@@ -68,26 +63,26 @@ class ClusterTargetTest {
     void namesTheMistakeInTheSettings() throws IOException {
         Path config = folder.resolve("application.conf");
         Files.writeString(config, "akka.cluster.downing-provider-class = com.acme.Missing");
-        CliRun unknown = heddle("fuzz", "cluster", "--config", config.toString(), "--out", folder.toString());
+        CliRun unknown = distribution("fuzz", "cluster", "--config", config.toString(), "--out", folder.toString());
         assertEquals(ExitCode.USAGE, unknown.exit(), unknown.toString());
         assertTrue(unknown.err().contains("com.acme.Missing"), unknown.err());
 
         Files.writeString(config, "akka.cluster.split-brain-resolver.stable-after = 1s");
-        CliRun off = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun off = distribution("fuzz", "cluster", "--config", config.toString());
         assertTrue(off.err().contains("the split-brain resolver is off"), off.err());
 
         Files.writeString(config, """
                 akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
                 akka.cluster.split-brain-resolver.stable-afer = 1s
                 """);
-        CliRun misspelt = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun misspelt = distribution("fuzz", "cluster", "--config", config.toString());
         assertTrue(misspelt.err().contains("no setting 'stable-afer'; did you mean stable-after?"), misspelt.err());
 
         Files.writeString(config, """
                 akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
                 akka.cluster.split-brain-resolver.active-strategy = keep-majorty
                 """);
-        CliRun strategy = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun strategy = distribution("fuzz", "cluster", "--config", config.toString());
         assertTrue(strategy.err().contains("no strategy 'keep-majorty'; did you mean keep-majority?"), strategy.err());
     }
 
@@ -95,14 +90,14 @@ class ClusterTargetTest {
     void refusesAFileWithoutACluster() throws IOException {
         Path config = folder.resolve("application.conf");
         Files.writeString(config, "http.port = 8080");
-        CliRun run = heddle("fuzz", "cluster", "--config", config.toString());
+        CliRun run = distribution("fuzz", "cluster", "--config", config.toString());
         assertEquals(ExitCode.USAGE, run.exit());
         assertTrue(run.err().contains("has no settings of a cluster"), run.err());
-        CliRun missing = heddle("fuzz", "cluster", "--config", "missing.conf");
+        CliRun missing = distribution("fuzz", "cluster", "--config", "missing.conf");
         assertTrue(missing.err().contains("cannot read missing.conf: no such file"), missing.err());
-        CliRun ofRaft = heddle("fuzz", "raft", "--config", config.toString());
+        CliRun ofRaft = distribution("fuzz", "raft", "--config", config.toString());
         assertTrue(ofRaft.err().contains("--config is for the target 'cluster'"), ofRaft.err());
-        CliRun asynchronous = heddle("fuzz", "cluster", "--timing", "asynchronous");
+        CliRun asynchronous = distribution("fuzz", "cluster", "--timing", "asynchronous");
         assertTrue(asynchronous.err().contains("which need simulated time"), asynchronous.err());
     }
 }

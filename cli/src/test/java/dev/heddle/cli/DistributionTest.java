@@ -1,11 +1,10 @@
 package dev.heddle.cli;
 
+import static dev.heddle.cli.CliRun.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,56 +21,52 @@ class DistributionTest {
     @TempDir
     private Path out;
 
-    private static CliRun heddle(String... arguments) {
-        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
-    }
-
     @Test
     void twoLeadersInOneTermAreFoundSavedVerifiedAndReplayed() throws IOException {
-        CliRun found = heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--json",
-                "--no-minimize");
+        CliRun found = distribution("fuzz", "raft", "--bug", "raft-46", "--seed", "7", "--out", out.toString(),
+                "--json", "--no-minimize");
         assertEquals(ExitCode.VIOLATION, found.exit(), found.toString());
         assertEquals("election-safety", ((Map<?, ?>) found.json().get("violation")).get("invariant"));
         assertEquals(true, ((Map<?, ?>) found.json().get("found")).get("verified"));
-        Path schedule = out.resolve("raft-raft-45-7/found.schedule");
-        assertEquals(ExitCode.VIOLATION, heddle("replay", schedule.toString(), "--times", "20").exit());
-        CliRun repaired = heddle("replay", schedule.toString(), "--bug", "none", "--lenient");
+        Path schedule = out.resolve("raft-raft-46-7/found.schedule");
+        assertEquals(ExitCode.VIOLATION, distribution("replay", schedule.toString(), "--times", "20").exit());
+        CliRun repaired = distribution("replay", schedule.toString(), "--bug", "none", "--lenient");
         assertEquals(ExitCode.NOT_REPRODUCED, repaired.exit(), repaired.toString());
 
-        heddle("fuzz", "raft", "--bug", "raft-45", "--seed", "7", "--out", out.toString(), "--jobs", "1",
+        distribution("fuzz", "raft", "--bug", "raft-46", "--seed", "7", "--out", out.toString(), "--jobs", "1",
                 "--no-minimize");
-        assertEquals(-1, Files.mismatch(schedule, out.resolve("raft-raft-45-7-2/found.schedule")));
+        assertEquals(-1, Files.mismatch(schedule, out.resolve("raft-raft-46-7-2/found.schedule")));
     }
 
     @Test
     void theRaftWithoutBugsPasses() {
-        CliRun run = heddle("fuzz", "raft", "--executions", "200", "--seed", "1", "--out", out.toString());
+        CliRun run = distribution("fuzz", "raft", "--executions", "200", "--seed", "1", "--out", out.toString());
         assertEquals(ExitCode.OK, run.exit(), run.toString());
     }
 
     @Test
     void theRaftPassesTheAudit() {
-        CliRun run = heddle("audit", "raft", "--executions", "5", "--seed", "1");
+        CliRun run = distribution("audit", "raft", "--executions", "5", "--seed", "1");
         assertEquals(ExitCode.OK, run.exit(), run.toString());
     }
 
     @Test
     void repeatedBugIsAcceptedAndUnknownNamesAreRejected() {
-        CliRun run = heddle("fuzz", "raft", "--bug", "raft-45", "--bug", "raft-45", "--executions", "1", "--out",
+        CliRun run = distribution("fuzz", "raft", "--bug", "raft-45", "--bug", "raft-45", "--executions", "1", "--out",
                 out.toString());
         assertTrue(run.out().contains("raft with raft-45"), run.toString());
-        assertEquals(ExitCode.USAGE, heddle("fuzz", "raft", "--bug", "raft-54").exit());
-        assertEquals(ExitCode.USAGE, heddle("fuzz", "raft", "--target-option", "no-such-option").exit());
+        assertEquals(ExitCode.USAGE, distribution("fuzz", "raft", "--bug", "raft-54").exit());
+        assertEquals(ExitCode.USAGE, distribution("fuzz", "raft", "--target-option", "no-such-option").exit());
     }
 
     @Test
     void userScenarioIsLoadedAndItsFindMinimized() {
-        CliRun found = heddle("fuzz", PING_PONG, "--classpath", CLASSES.toString(), "--bug", "pong-eager", "--seed",
-                "7", "--out", out.toString());
+        CliRun found = distribution("fuzz", PING_PONG, "--classpath", CLASSES.toString(), "--bug", "pong-eager",
+                "--seed", "7", "--out", out.toString());
         Path schedule = out.resolve(PING_PONG + "-pong-eager-7/minimized.schedule");
         assertEquals(ExitCode.VIOLATION, found.exit(), found.toString());
         assertTrue(found.out().endsWith(schedule + " --classpath " + CLASSES + "\n"), found.out());
-        CliRun replay = heddle("replay", schedule.toString());
+        CliRun replay = distribution("replay", schedule.toString());
         assertEquals(ExitCode.USAGE, replay.exit());
         assertTrue(replay.err().contains("is a class name: say where it is with --classpath"), replay.err());
     }
@@ -82,7 +77,7 @@ class DistributionTest {
         for (Map.Entry<String, String> refused : Map.of(
                 "dev.heddle.examples.pingpong.PingPongScenari", "did you mean " + PING_PONG,
                 "dev.heddle.examples.pingpong.Pong", "has no scenario").entrySet()) {
-            CliRun run = heddle("fuzz", refused.getKey(), "--classpath", classPath);
+            CliRun run = distribution("fuzz", refused.getKey(), "--classpath", classPath);
             assertEquals(ExitCode.USAGE, run.exit(), run.toString());
             assertTrue(run.err().contains(refused.getValue()), run.err());
             assertEquals(1, run.err().lines().count(), run.err());
@@ -92,7 +87,7 @@ class DistributionTest {
     @Test
     void userAkkaWithMissingDependenciesIsRejectedWithAFix() {
         String classPath = CLASSES + ":../aspects/target/oldest-akka/akka-actor_2.12-2.6.0.jar";
-        CliRun run = heddle("fuzz", PING_PONG, "--classpath", classPath, "--out", out.toString());
+        CliRun run = distribution("fuzz", PING_PONG, "--classpath", classPath, "--out", out.toString());
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("collects all jars that Akka needs"), run.err());
         assertEquals(1, run.err().lines().count(), run.err());
@@ -100,7 +95,7 @@ class DistributionTest {
 
     @Test
     void theListNamesTheSeededBugs() {
-        CliRun run = heddle("list");
+        CliRun run = distribution("list");
         for (String bug : List.of("raft-45", "raft-46", "raft-56")) {
             assertTrue(run.out().contains("  bug " + bug + ": "), run.out());
         }
@@ -119,7 +114,7 @@ class DistributionTest {
                 command c1 -> n1 request
                 settle 1s
                 """);
-        CliRun run = heddle("replay", schedule.toString(), "--classpath", "target/test-classes");
+        CliRun run = distribution("replay", schedule.toString(), "--classpath", "target/test-classes");
         assertTrue(run.out().contains("undecided because a limit was reached: no-progress"), run.toString());
     }
 }

@@ -3,9 +3,7 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +37,7 @@ class ExecutionLengthTest {
     private Map<?, ?> cluster(String... limits) {
         Stream<String> usual = Stream.of("fuzz", "cluster", "--nodes", "5", "--seed", "1", "--executions", "1",
                 "--jobs", "1", "--faults", "none", "--json", "--out", out.toString());
-        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
-                Stream.concat(usual, Stream.of(limits)).toArray(String[]::new)).json();
+        return CliRun.distribution(Stream.concat(usual, Stream.of(limits)).toArray(String[]::new)).json();
     }
 
     @Test

@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -56,7 +54,7 @@ class HookedModulesTest {
         String renamed = "x".repeat(method.length());
         Path jar = changedCopy(AKKA, module, type.replace('.', '/') + ".class", text -> text.replace(method, renamed));
 
-        FreshJvm.Result run = fuzz("dev.heddle.canary.WhichAkka", jar.toString(), AKKA, "target/test-classes");
+        CliRun run = fuzz("dev.heddle.canary.WhichAkka", jar.toString(), AKKA, "target/test-classes");
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertEquals(1, run.err().lines().count(), run.err());
@@ -67,7 +65,7 @@ class HookedModulesTest {
     void aNewerPekkoRunsWithANote() throws IOException {
         Path jar = changedCopy(PEKKO, "pekko-actor_", "version.conf", text -> text.replace("1.7.1", "1.99.0"));
 
-        FreshJvm.Result run =
+        CliRun run =
                 fuzz("dev.heddle.scenarios.Torture", jar.toString(), PEKKO, "../aspects-pekko/target/test-classes");
 
         assertTrue(run.err().contains("Pekko 1.99.0 is newer than 1.7.1"), run.toString());
@@ -85,9 +83,8 @@ class HookedModulesTest {
         return copy;
     }
 
-    private FreshJvm.Result fuzz(String scenario, String... classPath) throws IOException {
-        return new FreshJvm(Main.class.getName()).run(List.of(), List.of("fuzz", scenario, "--seed", "1",
-                "--executions", "1", "--jobs", "1", "--no-minimize", "--out", folder.toString(),
-                "--classpath", String.join(File.pathSeparator, classPath)));
+    private CliRun fuzz(String scenario, String... classPath) {
+        return CliRun.distribution("fuzz", scenario, "--seed", "1", "--executions", "1", "--jobs", "1",
+                "--no-minimize", "--out", folder.toString(), "--classpath", String.join(File.pathSeparator, classPath));
     }
 }

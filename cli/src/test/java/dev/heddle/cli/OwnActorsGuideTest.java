@@ -3,9 +3,7 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +26,7 @@ class OwnActorsGuideTest {
     void theCounterForgetsAsTheGuideSays() throws IOException {
         String guide = Files.readString(GUIDE);
         Path classes = compile(guide);
-        CliRun run = CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), "fuzz", "--classpath",
+        CliRun run = CliRun.distribution("fuzz", "--classpath",
                 classes.toString(), "com.example.CounterScenario", "--seed", "1", "--out",
                 folder.resolve("runs").toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());

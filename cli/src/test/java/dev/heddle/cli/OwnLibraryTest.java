@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A separately compiled scenario runs in its own process, on the Akka or Pekko from its class path. */
+/** A separately compiled scenario runs on the Akka or Pekko from its class path. */
 class OwnLibraryTest {
     @TempDir
     private Path folder;
@@ -25,8 +24,8 @@ class OwnLibraryTest {
         String classPath = "target/test-classes:../aspects/target/oldest-akka/*";
         assertTrue(recorded("dev.heddle.canary.WhichAkka", classPath)
                 .contains("got Akka 2.6.0 on Scala 2.12.10 #1"));
-        FreshJvm.Result audited = new FreshJvm(Main.class.getName()).run(List.of(), List.of(
-                "audit", "dev.heddle.canary.WhichAkka", "--classpath", classPath, "--executions", "3", "--seed", "1"));
+        CliRun audited = CliRun.distribution(
+                "audit", "dev.heddle.canary.WhichAkka", "--classpath", classPath, "--executions", "3", "--seed", "1");
         assertEquals(ExitCode.OK, audited.exit(), audited.toString());
     }
 
@@ -66,7 +65,7 @@ class OwnLibraryTest {
         List<String> arguments = new ArrayList<>(List.of("audit", scenario, "--classpath", classPath, "--executions",
                 "10", "--seed", "1", "--record", recording.toString()));
         arguments.addAll(List.of(more));
-        FreshJvm.Result recorded = new FreshJvm(Main.class.getName()).run(List.of(), arguments);
+        CliRun recorded = CliRun.distribution(arguments.toArray(String[]::new));
         assertEquals(ExitCode.OK, recorded.exit(), recorded.toString());
         return Files.readString(recording);
     }

@@ -1,12 +1,11 @@
 package dev.heddle.cli;
 
+import static dev.heddle.cli.CliRun.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.targets.Catalog;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class YardsticksTest {
     private static final Path FOLDER = Path.of("..", "examples", "raft", "yardsticks");
 
-    private static CliRun heddle(String... arguments) {
-        return CliRun.with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
-    }
-
     /** The lengths come from the study's best handwritten schedules, or from ours for raft-62, which has none. */
     @ParameterizedTest
     @CsvSource({
@@ -40,15 +35,15 @@ class YardsticksTest {
         assertTrue(schedule.deliveries() <= deliveries, schedule.deliveries() + " deliveries");
         assertTrue(schedule.externals() <= externals, schedule.externals() + " externals");
 
-        CliRun strict = heddle("replay", file);
+        CliRun strict = distribution("replay", file);
         assertEquals(ExitCode.VIOLATION, strict.exit(), strict.toString());
-        CliRun right = heddle("replay", file, "--lenient", "--bug", "none");
+        CliRun right = distribution("replay", file, "--lenient", "--bug", "none");
         assertEquals(ExitCode.NOT_REPRODUCED, right.exit(), right.toString());
     }
 
     @Test
     void searchThatCannotTriggerABugNamesTheRequiredSettings(@TempDir Path out) {
-        CliRun run = heddle(
+        CliRun run = distribution(
                 "fuzz", "raft", "--bug", "raft-66", "--executions", "1", "--seed", "1", "--out", out.toString());
         assertEquals(ExitCode.OK, run.exit(), run.toString());
         assertTrue(run.err().contains("the bug raft-66 needs --network udp"), run.toString());

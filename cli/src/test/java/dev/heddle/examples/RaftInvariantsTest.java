@@ -26,7 +26,7 @@ class RaftInvariantsTest {
         "leader-completeness, committed-lost-on-stepdown, 1000",
         "state-machine-safety, no-reapply-after-restart, 200",
         "linearizability, read-index-before-commit, 1000",
-        "convergence, no-prevote-livelock, 15000"
+        "convergence, prevote-deadlock, 1000"
     })
     void seededBugViolatesTheInvariant(String invariant, String bug, long executions) {
         Bundled.of("raft", bug).watchedBy(invariant).breaks(invariant, SEEDS, executions);

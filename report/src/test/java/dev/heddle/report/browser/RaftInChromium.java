@@ -52,12 +52,12 @@ class RaftInChromium extends Browsing {
 
     @Test
     void theCampaignPageShowsItsCoverage() throws IOException {
-        Page page = opened(1400, 900, written("raft-raft-45-1/campaign.html"));
+        Page page = opened(1400, 900, written("raft-raft-46-1/campaign.html"));
         List<String> titles = page.texts("h2");
         assertTrue(titles.containsAll(List.of("Coverage growth", "Changes of mode")),
                 titles::toString);
         List<String> rows = page.texts("tbody th");
-        assertTrue(rows.containsAll(List.of("RequestVote", "ElectionTimeout", "Leader", "1,500")), rows::toString);
+        assertTrue(rows.containsAll(List.of("RequestVote", "ElectionTimeout", "Leader", "300")), rows::toString);
         assertTrue(page.count("td.never") > 0, "a leader never becomes a candidate at once");
         assertEquals(List.of(), page.unreadable());
         assertTrue(page.overflow() <= 0);
