@@ -28,7 +28,7 @@ class SpareLoadersTest {
     @Test
     void aReleasedLoaderServesTheNextScenario() {
         ScenarioSource first = open("WhichAkka");
-        first.release(spare);
+        first.close();
 
         try (ScenarioSource second = open("OpensSocket")) {
             assertSame(loaderOf(first), loaderOf(second));
@@ -39,7 +39,6 @@ class SpareLoadersTest {
     void theLoaderOfARunningWorkerIsKept() {
         try (ScenarioSource source = open("WhichAkka")) {
             source.forWorker();
-            source.release(spare);
         }
 
         assertEquals(0, spare.size());
@@ -47,12 +46,11 @@ class SpareLoadersTest {
 
     @Test
     void theLoaderOfARunningSimulationIsKept() {
-        try (ScenarioSource source = open("WhichAkka")) {
-            SimulatedJvm.define(new StaticState(), loaderOf(source), () -> {
-                source.release(spare);
-                return null;
-            });
-        }
+        ScenarioSource source = open("WhichAkka");
+        SimulatedJvm.define(new StaticState(), loaderOf(source), () -> {
+            source.close();
+            return null;
+        });
 
         assertEquals(0, spare.size());
     }

@@ -8,12 +8,9 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 
 /** The source of a user's scenario. Each factory has its own class loader. */
 public final class ScenarioSource implements TargetSource {
@@ -21,7 +18,9 @@ public final class ScenarioSource implements TargetSource {
     private static final String SCENARIO_TARGETS = "dev.heddle.akka.ScenarioTargets";
 
     private final String scenario;
-    private final Supplier<TargetClassPath> open;
+    private final List<Path> classPath;
+    /** The loaders that scenarios pass on to each other, or null if this source has only its own. */
+    private final Queue<TargetClassPath> spare;
     private final List<TargetClassPath> targetPaths = new CopyOnWriteArrayList<>();
     private final FactoryPool factories;
 
@@ -31,7 +30,7 @@ public final class ScenarioSource implements TargetSource {
      * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
     public ScenarioSource(String scenario, List<Path> classPath) {
-        this(scenario, classPath, new ConcurrentLinkedQueue<>());
+        this(scenario, classPath, null);
     }
 
     /**
@@ -42,8 +41,8 @@ public final class ScenarioSource implements TargetSource {
      */
     public ScenarioSource(String scenario, List<Path> classPath, Queue<TargetClassPath> spare) {
         this.scenario = scenario;
-        open = () -> Objects.requireNonNullElseGet(
-                spare.poll(), () -> TargetClassPath.open(classPath, getClass().getClassLoader()));
+        this.classPath = classPath;
+        this.spare = spare;
         factories = new FactoryPool(this::load);
     }
 
@@ -93,9 +92,11 @@ public final class ScenarioSource implements TargetSource {
 
     /** Returns a factory with a class loader that nobody else gets. */
     private TargetFactory load() {
-        TargetClassPath targetPath = null;
+        TargetClassPath targetPath = spare == null ? null : spare.poll();
         try {
-            targetPath = open.get();
+            if (targetPath == null) {
+                targetPath = TargetClassPath.open(classPath, getClass().getClassLoader());
+            }
             TargetFactory factory = factory(targetPath, scenario);
             targetPaths.add(targetPath);
             return factory;
@@ -116,16 +117,17 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    /** Adds the class loaders that other scenarios can use to a queue. This source must not be used afterwards. */
-    public void release(Queue<TargetClassPath> spare) {
-        if (factories.isIdle()) {
-            targetPaths.stream().filter(TargetClassPath::isReusable).forEach(spare::add);
-            targetPaths.clear();
+    /** Passes on the class loaders that other scenarios can use. This source must not be used afterwards. */
+    public void release() {
+        if (spare != null && factories.isIdle()) {
+            targetPaths.removeIf(targetPath -> targetPath.isReusable() && spare.add(targetPath));
         }
     }
 
+    /** Closes the class loaders that cannot be {@linkplain #release released}. */
     @Override
     public void close() {
+        release();
         targetPaths.forEach(TargetClassPath::close);
         targetPaths.clear();
     }

@@ -14,6 +14,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -30,6 +33,8 @@ public final class Catalog {
     private static final Map<String, TargetClassPath> OPENED = new HashMap<>();
 
     private final Map<String, Supplier<TargetFactory>> bundled;
+    /** The class loaders of closed targets, by their class paths. A replay of several schedules uses them again. */
+    private final Map<List<Path>, Queue<TargetClassPath>> spare = new ConcurrentHashMap<>();
 
     public Catalog(Map<String, Supplier<TargetFactory>> bundled) {
         this.bundled = new LinkedHashMap<>(bundled);
@@ -68,7 +73,7 @@ public final class Catalog {
             TargetFactory factory = bundled(CLUSTER, EMPTY_CLUSTER);
             return () -> factory;
         } else if (name.equals(CLUSTER)) {
-            return new ScenarioSource(EMPTY_CLUSTER, classPath);
+            return scenario(EMPTY_CLUSTER, classPath);
         }
         if (bundled.containsKey(name)) {
             if (!classPath.isEmpty()) {
@@ -79,7 +84,7 @@ public final class Catalog {
             return () -> factory;
         }
         if (!classPath.isEmpty()) {
-            return TestSource.names(name) ? new TestSource(name, classPath) : new ScenarioSource(name, classPath);
+            return TestSource.names(name) ? new TestSource(name, classPath) : scenario(name, classPath);
         }
         if (name.contains(".")) {
             throw new UsageException("the target '" + name + "' is a class name: say where it is with"
@@ -87,6 +92,11 @@ public final class Catalog {
         }
         throw new UsageException(Nearest.unknown("target", name, names())
                 + "; for your own scenario, give its class name and --classpath JARS");
+    }
+
+    private TargetSource scenario(String name, List<Path> classPath) {
+        return new ScenarioSource(
+                name, classPath, spare.computeIfAbsent(classPath, unknown -> new ConcurrentLinkedQueue<>()));
     }
 
     private static TargetFactory example(String scenario) {

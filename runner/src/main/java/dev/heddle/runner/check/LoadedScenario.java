@@ -41,7 +41,7 @@ final class LoadedScenario {
     CaseResult judge(Function<TargetSource, CaseResult> testCase) {
         ScenarioSource source = Check.guarded(() -> new ScenarioSource(scenario, classPath, spare));
         CaseResult result = testCase.apply(source);
-        source.release(spare);
+        source.release();
         return result;
     }
 
