@@ -352,9 +352,13 @@ public final class HostileActors {
     }
 
     private static final class Nested extends AbstractActor {
+        private static boolean released;
+
         Nested() {
-            if (!Thread.currentThread().isInterrupted()) {
+            if (!released) {
                 getContext().actorOf(Props.create(Nested.class, Nested::new));
+                // Only the handler that is running sees the interrupt with which the test ends.
+                released = Thread.currentThread().isInterrupted();
             }
         }
 

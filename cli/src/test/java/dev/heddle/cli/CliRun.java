@@ -21,21 +21,44 @@ import java.util.stream.Stream;
 
 /** The exit code and output of a command run in this JVM. */
 record CliRun(int exit, String out, String err) {
+    /** The catalog of all runs, so that they pass their class loaders on. */
+    private static final Catalog DISTRIBUTION = Catalog.ofDistribution();
+
+    /** Verifies finds in this JVM, which is much faster. The runs of {@link #distribution} start real JVMs. */
+    private static final class ReplayingHere extends FreshJvm {
+        private final Catalog catalog;
+
+        ReplayingHere(Class<?> main, Catalog catalog) {
+            super(main.getName());
+            this.catalog = catalog;
+        }
+
+        @Override
+        public Result run(List<String> flags, List<String> arguments) throws IOException {
+            if (!arguments.get(0).equals("replay")) {
+                return super.run(flags, arguments);
+            }
+            CliRun replay = with(catalog, this, arguments.toArray(String[]::new));
+            return new Result(replay.exit, replay.out, replay.err);
+        }
+    }
+
 
     /** Runs the program with the toy target. */
     static CliRun toy(String... arguments) {
-        return with(ToyMain.catalog(), ToyMain.freshJvm(), arguments);
+        return with(ToyMain.catalog(), new ReplayingHere(ToyMain.class, ToyMain.catalog()), arguments);
     }
 
     /** Runs the program with the bundled targets. */
     static CliRun distribution(String... arguments) {
-        return with(Catalog.ofDistribution(), new FreshJvm(Main.class.getName()), arguments);
+        return with(DISTRIBUTION, new FreshJvm(Main.class.getName()), arguments);
     }
 
     /** Runs the program with the scenarios of these tests on the class path. */
     static CliRun withTestClasses(String... arguments) {
-        return distribution(Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
-                .toArray(String[]::new));
+        return with(DISTRIBUTION, new ReplayingHere(Main.class, DISTRIBUTION),
+                Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
+                        .toArray(String[]::new));
     }
 
     /** Fuzzes a scenario of the package {@code dev.heddle.cases}, with more options that are separated by spaces. */

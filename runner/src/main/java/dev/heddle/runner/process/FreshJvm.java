@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Runs this program in child JVMs with the same binary, flags and class path. */
-public final class FreshJvm {
+public class FreshJvm {
     /** The time limit of a child JVM. */
     private static final long LIMIT_MINUTES = 30;
     /** Flags that are not passed on, as only one process can use a debugger's port or write a class archive. */
