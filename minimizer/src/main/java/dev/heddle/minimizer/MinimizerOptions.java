@@ -11,7 +11,7 @@ package dev.heddle.minimizer;
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
     /** The default budget: a few seconds for the bundled targets. More replays rarely give a shorter schedule. */
-    public static final long DEFAULT_REPLAYS = 8_000;
+    public static final long DEFAULT_REPLAYS = 6_000;
 
     public MinimizerOptions {
         if (jobs < 1 || replays < 1 || timeNanos < 1) {

@@ -12,8 +12,8 @@ import java.util.function.Function;
 public final class Passes {
     /** Executions with fewer events need no postponing. */
     private static final int LONG = 60;
-    private static final double REASSIGNMENTS = 0.45;
-    private static final double POSTPONEMENTS = 0.05;
+    private static final double REASSIGNMENTS = 0.65;
+    private static final double POSTPONEMENTS = 0.02;
 
     private Passes() {}
 

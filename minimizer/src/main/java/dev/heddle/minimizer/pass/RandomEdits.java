@@ -13,9 +13,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Inserts events that could have happened, removes others, and moves one. */
+/** Inserts events that could have happened, and may remove one and move one. */
 final class RandomEdits implements Mutation {
-    private static final int MAX_EDITS = 3;
+    private static final int MAX_INSERTIONS = 3;
+    /** The probability that an event is removed too. Without an insertion, a removal from a shrunk execution fails. */
+    private static final double REPLACEMENT = 0.4;
     /** The probability that an inserted event is a fault, if faults are allowed. */
     private static final double FAULT = 0.15;
 
@@ -29,8 +31,8 @@ final class RandomEdits implements Mutation {
     @Override
     public Candidate mutate(Execution current, Rng rng) {
         List<Event> events = new ArrayList<>(current.events());
-        int inserted = rng.nextInt(MAX_EDITS + 1);
-        int removed = rng.nextInt(MAX_EDITS);
+        int inserted = rng.nextInt(MAX_INSERTIONS + 1);
+        boolean replaces = inserted > 0 && rng.chance(REPLACEMENT);
         for (int i = 0; i < inserted; i++) {
             int index = rng.nextInt(current.events().size() + 1);
             List<List<Event>> possible = !faults.isEmpty() && rng.chance(FAULT)
@@ -40,7 +42,7 @@ final class RandomEdits implements Mutation {
                 events.addAll(Math.min(index, events.size()), possible.get(rng.nextInt(possible.size())));
             }
         }
-        for (int i = 0; i < removed && !events.isEmpty(); i++) {
+        if (replaces && !events.isEmpty()) {
             events.remove(rng.nextInt(events.size()));
         }
         if ((inserted == 0 || rng.chance(0.3)) && !events.isEmpty()) {
