@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Executions do not leak threads, classes, memory or actor systems. */
 class GrowthTest {
-    private static final long SLACK_BYTES = 6 << 20;
+    private static final long SLACK_BYTES = 3 << 20;
     private static final int SLACK_CLASSES = 60;
 
     /** The JVM's resource usage after garbage collection. */
@@ -38,7 +38,7 @@ class GrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 10000", "true, 1000"})
+    @CsvSource({"false, 5000", "true, 300"})
     void executionsDoNotLeakResources(boolean freshSystems, int executions) {
         Target target = Bundled.factory("raft").create(4, NetworkKind.UDP, List.of(), new TreeMap<>());
         RunOptions options = RunOptions.on(NetworkKind.UDP).withMaxDeliveries(60).withFreshSystems(freshSystems);

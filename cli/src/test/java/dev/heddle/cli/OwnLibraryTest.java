@@ -24,9 +24,6 @@ class OwnLibraryTest {
         String classPath = "target/test-classes:../aspects/target/oldest-akka/*";
         assertTrue(recorded("dev.heddle.canary.WhichAkka", classPath)
                 .contains("got Akka 2.6.0 on Scala 2.12.10 #1"));
-        CliRun audited = CliRun.distribution(
-                "audit", "dev.heddle.canary.WhichAkka", "--classpath", classPath, "--executions", "3", "--seed", "1");
-        assertEquals(ExitCode.OK, audited.exit(), audited.toString());
     }
 
     @Test

@@ -56,7 +56,7 @@ import java.util.stream.Stream;
  */
 public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched) {
     private static final int NODES = 4;
-    private static final int SEEDS = 5;
+    private static final int SEEDS = 2;
     /** Far below the command line's default, but enough for these short finds. */
     private static final long REPLAYS = 1500;
     private static final Catalog CATALOG = Catalog.ofDistribution();

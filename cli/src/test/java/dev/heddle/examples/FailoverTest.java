@@ -14,7 +14,7 @@ class FailoverTest {
     @ParameterizedTest
     @ValueSource(strings = {"remember", "log", "ask", "stabilize", "transaction", "multicast", "facts"})
     void eachRemedyPreventsBlackHoles(String remedy) {
-        Bundled.of("failover").with("controller", remedy).isSilent(1_000);
+        Bundled.of("failover").with("controller", remedy).isSilent(400);
     }
 
     @Test

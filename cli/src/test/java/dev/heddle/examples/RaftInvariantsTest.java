@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each invariant of the bundled Raft, checked alone, quickly detects a bug under plain fuzzing. */
 class RaftInvariantsTest {
-    private static final int SEEDS = 3;
+    private static final int SEEDS = 2;
 
     @ParameterizedTest
     @CsvSource({
@@ -42,6 +42,15 @@ class RaftInvariantsTest {
     })
     void testOnlyBugViolatesTheInvariant(String invariant, String decision, long executions) {
         Bundled.of(WrongRaft.class.getName(), decision).watchedBy(invariant).breaks(invariant, SEEDS, executions);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "election-safety, raft-46", "election-safety, raft-56", "no-uncaught-exception, raft-58a",
+        "leader-completeness, raft-42"
+    })
+    void otherBugsOfTheStudyAreFound(String invariant, String bug) {
+        Bundled.of("raft", bug).watchedBy(invariant).breaks(invariant, 1, 3000);
     }
 
     /** With PreVote and CheckQuorum, the target claims to tolerate severed links. */

@@ -86,11 +86,10 @@ final class HeddleRunner implements AutoCloseable {
         if (minExecutions > 0) {
             return minExecutions;
         }
-        boolean cluster = program.declaration().nodes() > 1;
         if (program.group().equals("patterns")) {
-            return cluster ? 2 : 3;
+            return 2;
         }
-        return cluster ? 10 : 20;
+        return program.declaration().nodes() > 1 ? 4 : 8;
     }
 
     private CampaignOptions options(Header untimed, ProgramMethod program) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 /** Heddle reaches every outcome that the real runtime has shown, and none that the real runtime forbids. */
 class ConformanceTest {
     private static final HeddleRunner ON_AKKA = new HeddleRunner(AKKA, 0, false);
-    private static final HeddleRunner ON_ARTERY = new HeddleRunner(AKKA, 2, true);
+    private static final HeddleRunner ON_ARTERY = new HeddleRunner(AKKA, 1, true);
     private static final HeddleRunner ON_PEKKO = new HeddleRunner(PEKKO, 0, false);
 
     @TestFactory

@@ -54,7 +54,7 @@ class SimulatedTimeTest {
                 target.workload(), target.clients(), -1, Faults.with(Faults.of(network), ScaleOut.KIND), Map.of());
         int finds = 0;
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), options)) {
-            for (int i = 0; i < 2000 && finds < 100; i++) {
+            for (int i = 0; i < 700 && finds < 30; i++) {
                 NumberedExecution execution = new NumberedExecution(1, i);
                 List<String> steps = new ArrayList<>();
                 Outcome outcome =

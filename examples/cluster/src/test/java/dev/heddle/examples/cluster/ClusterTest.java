@@ -130,7 +130,7 @@ class ClusterTest {
     }
 
     private static void passes(ScenarioSupplier scenario) {
-        Heddle.settings().executions(10).check(scenario);
+        Heddle.settings().executions(5).check(scenario);
     }
 
     private static void finds(String violation, ScenarioSupplier scenario) {

@@ -70,11 +70,10 @@ class OutcomesTest {
         }
     }
 
-    @Test
-    void nearlyAllRareRacesAreFound() {
-        List<TestVerdict> verdicts = List.copyOf(judge("rare.RareRaces", 100).values());
-        assertTrue(verdicts.stream().filter(verdict -> verdict.outcome() == Kind.FLAKY).count() >= 14,
-                verdicts.stream().map(TestVerdict::headline).toList().toString());
+    @ParameterizedTest
+    @ValueSource(strings = {"pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet", "wakeUpIsLost"})
+    void aRareRaceIsFound(String name) {
+        assertOutcome(Kind.FLAKY, judge("rare.RareRaces#" + name, 100).get(name));
     }
 
     @Test

@@ -43,6 +43,7 @@ class ShoppingCartTest {
         finds("state-survives-restart violated by cart", () -> typed(Mistake.CHANGES_STATE_TWICE));
     }
 
+    /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
     void findsASnapshotThatChangesWhileItIsSaved() {
         finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE));

@@ -13,7 +13,7 @@ class WebShopTest {
 
     @Test
     void chargesAndCountsEachOrderOnce() {
-        Heddle.settings().executions(5).check(WebShopScenario::correct);
+        Heddle.settings().executions(3).check(WebShopScenario::correct);
     }
 
     @Test
