@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,25 @@ class CanaryTest {
         CliRun run = heddle("fuzz", "OpensSocket", "--executions", "20", "--seed", "1", "--out", out.toString());
         assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
         assertTrue(run.out().contains("dev.heddle.canary.OpensSocket.listen"), run.toString());
+    }
+
+    @Test
+    void aBrokenClassDoesNotChangeTheVerdictOfTheNextSchedule() throws IOException {
+        String schedule = Files.writeString(out.resolve("go.schedule"), """
+                heddle-schedule 2
+                target: dev.heddle.canary.ExitsInEnum
+                nodes: 2
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                at 1s command c1 -> a go
+                at 2s end
+                """).toString();
+        for (int i = 0; i < 2; i++) {
+            CliRun run = CliRun.withTestClasses("replay", schedule);
+            assertTrue((run.out() + run.err()).contains("tried to end the JVM"), run.toString());
+        }
     }
 
     @Test

@@ -87,6 +87,11 @@ public final class SimulatedJvm {
         });
     }
 
+    /** Returns true if a class of this loader stays unusable, because its initializer did something uncontrolled. */
+    public static boolean hasBrokenClass(ClassLoader loader) {
+        return OutsideCalls.BROKEN_LOADERS.contains(loader);
+    }
+
     /** Returns an object of a class without running a constructor. */
     public static Object allocate(Class<?> type) {
         return Memory.UNSAFE.allocateInstance(type);

@@ -12,7 +12,7 @@ final class LastingState {
     static boolean isIn(Class<?> type) {
         try {
             return Stream.of(type.getDeclaredFields()).anyMatch(LastingState::isIn);
-        } catch (LinkageError unreadable) {
+        } catch (LinkageError | LoadingException unreadable) {
             return true;
         }
     }

@@ -158,11 +158,13 @@ public final class TargetClassPath implements AutoCloseable {
 
     /**
      * Returns true if another scenario can use these classes. That is not so while a thread runs a simulation with
-     * them, for example in a handler that hangs, or if the application has static state that outlives an execution.
+     * them, for example in a handler that hangs, if a class is broken, or if the application has static state that
+     * outlives an execution.
      */
     public boolean isReusable() {
         return Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getContextClassLoader() == loader)
+                && !SimulatedJvm.hasBrokenClass(loader)
                 && loader.applicationClasses().stream().noneMatch(LastingState::isIn);
     }
 

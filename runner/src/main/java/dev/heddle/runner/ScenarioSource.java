@@ -124,7 +124,7 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    /** Closes the class loaders that cannot be {@linkplain #release released}. */
+    /** {@linkplain #release Releases} the class loaders that other scenarios can use, and closes the others. */
     @Override
     public void close() {
         release();
