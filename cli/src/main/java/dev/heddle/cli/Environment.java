@@ -9,6 +9,8 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.runner.FreshJvmVerifier;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunControl;
+import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
@@ -33,12 +35,12 @@ record Environment(
         Catalog catalog,
         FreshJvm freshJvm,
         Interrupts interrupts,
-        StatusLine status) {
+        Status status) {
     /** Creates an environment without a terminal. */
     Environment(
             InputStream in, PrintStream out, PrintStream err, Catalog catalog, FreshJvm freshJvm,
             Interrupts interrupts) {
-        this(in, out, err, catalog, freshJvm, interrupts, StatusLine.hidden());
+        this(in, out, err, catalog, freshJvm, interrupts, Status.hidden());
     }
 
     /** Returns this environment with a status line on its terminal. */
@@ -48,6 +50,12 @@ record Environment(
         Charset charset = System.console().charset();
         return new Environment(in, shown.sharedWith(out, charset), shown.sharedWith(err, charset), catalog, freshJvm,
                 interrupts, shown);
+    }
+
+    /** Returns this environment with a status in its standard error, which the Maven plugin logs at once. */
+    Environment loggingStatus() {
+        Status logged = new StatusLog(line -> err.println("progress: " + line));
+        return new Environment(in, out, err, catalog, freshJvm, interrupts, logged);
     }
 
     /** Finds and configures a target. */

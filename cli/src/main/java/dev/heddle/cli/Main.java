@@ -26,16 +26,22 @@ public final class Main {
         Environment environment = new Environment(
                 System.in, System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
                 new Interrupts());
-        // The script knows if standard error is a terminal too; a JVM cannot tell.
-        if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")
-                && !Arrays.asList(arguments).contains("--quiet")) {
-            environment = environment.showingStatus();
+        if (!Arrays.asList(arguments).contains("--quiet")) {
+            environment = withStatus(environment);
         }
         // Actors may print, but standard output belongs to the result, which may be one JSON object.
         PrintStream actors = unclosable(environment.err());
         System.setOut(actors);
         System.setErr(actors);
         start(arguments, environment);
+    }
+
+    private static Environment withStatus(Environment environment) {
+        // The script knows if standard error is a terminal too; a JVM cannot tell.
+        if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")) {
+            return environment.showingStatus();
+        }
+        return Launch.isInBuild() ? environment.loggingStatus() : environment;
     }
 
     /** Wraps a stream so that callers can neither close nor lock it. */

@@ -1,5 +1,6 @@
 package dev.heddle.cli;
 
+import dev.heddle.runner.Status;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ParentCommand;
 
@@ -16,7 +17,7 @@ abstract class Subcommand implements Callable<Integer> {
         return root.output;
     }
 
-    final StatusLine status() {
+    final Status status() {
         return root.environment.status();
     }
 }

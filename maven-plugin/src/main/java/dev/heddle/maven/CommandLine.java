@@ -37,6 +37,8 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
 
     /** The prefix that distinguishes Heddle's messages from the application's output. */
     private static final String OWN_MESSAGE = "heddle: ";
+    /** The prefix of the lines that tell what a long run is doing. */
+    private static final String PROGRESS = "progress: ";
 
     /** Runs a command that uses the terminal of this JVM. Returns its exit code. */
     int show(List<String> arguments) throws IOException {
@@ -79,12 +81,12 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
         }
     }
 
-    /** Logs the lines before Heddle's first message. Returns the remaining lines. */
-    private List<String> logUntilMessage(Iterator<String> lines) {
+    /** Logs the progress, and the lines before Heddle's first message. Returns the remaining lines. */
+    List<String> logUntilMessage(Iterator<String> lines) {
         List<String> others = new ArrayList<>();
         while (lines.hasNext()) {
             String line = lines.next();
-            if (others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
+            if (line.startsWith(PROGRESS) || others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
                 log.accept(line);
             } else {
                 others.add(line);

@@ -2,6 +2,8 @@ package dev.heddle.maven;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +15,15 @@ class CommandLineTest {
     @Test
     void errorInTheJsonIsNotAlsoLogged() {
         assertEquals(LINES.subList(0, 2), CommandLine.unreported(LINES, "unknown bug 'x'"));
+    }
+
+    @Test
+    void progressIsNotHeldBackBehindAMessage() {
+        List<String> logged = new ArrayList<>();
+        List<String> held = new CommandLine(List.of(), List.of(), Path.of("."), logged::add)
+                .logUntilMessage(List.of("heddle: a note", "progress: 7 executions, 2 s", "  at X").iterator());
+        assertEquals(List.of("progress: 7 executions, 2 s"), logged);
+        assertEquals(List.of("heddle: a note", "  at X"), held);
     }
 
     @Test

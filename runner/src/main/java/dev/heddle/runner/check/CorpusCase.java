@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 
@@ -21,7 +22,12 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
             throw new StaleScheduleException(file + " belongs to " + header.target() + ", this test checks "
                     + scenario.id());
         }
-        verdict.announce(name + ": ", loaded.judge(source ->
-                new ScheduleJudge(file, schedule, Check.open(source, header), verdict.replay(file)).judge()));
+        try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {
+            verdict.announce(name + ": ", loaded.judge(source -> {
+                ResolvedTarget target = Check.open(source, header);
+                log.begins("replaying " + name);
+                return new ScheduleJudge(file, schedule, target, verdict.replay(file)).judge();
+            }));
+        }
     }
 }

@@ -15,15 +15,16 @@ import java.nio.file.Path;
 record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements Runnable {
     @Override
     public void run() {
-        verdict.announce("", loaded.judge(this::search));
+        try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {
+            verdict.announce("", loaded.judge(source -> search(source, log)));
+        }
     }
 
-    private CaseResult search(TargetSource source) {
+    private CaseResult search(TargetSource source, TestLog log) {
         ResolvedTarget target = check.open(source, scenario);
         CampaignOptions options = check.campaign(target);
-        RunContext context =
-                new RunContext(Verdict.NOTES, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
-        RunFiles files = RunFiles.in(folder(), options.header(), Verdict.NOTES::note);
+        RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
+        RunFiles files = RunFiles.in(folder(), options.header(), log::note);
         FuzzRun.Plan plan = new FuzzRun.Plan(options, false, Long.MAX_VALUE, Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
         return new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target);

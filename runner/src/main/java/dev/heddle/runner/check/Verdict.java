@@ -1,8 +1,6 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.harness.schedule.ApplicationCode;
-import dev.heddle.loading.TargetClassPath;
-import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,20 +14,8 @@ import java.util.stream.Stream;
  * @param stack the stack trace of failures
  */
 public record Verdict(String testClass, String method, StackTraceElement[] stack) {
-    /** Prints notes to standard error. */
-    public static final RunListener NOTES = new RunListener() {
-        @Override
-        public void note(String message) {
-            System.err.println("heddle: " + message);
-        }
-    };
-
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
-
-    static {
-        TargetClassPath.beforeWeaving(NOTES::note);
-    }
 
     /** Returns the builder for a test method. The stack trace of failures contains only this method. */
     public static Verdict ofMethod(String testClass, String method) {
@@ -63,7 +49,7 @@ public record Verdict(String testClass, String method, StackTraceElement[] stack
             error.setStackTrace(stack);
             throw error;
         }
-        result.details().forEach(note -> NOTES.note(prefix + note));
+        result.details().forEach(note -> TestLog.print(prefix + note));
     }
 
     /** Returns the error for a mistake in the scenario or the settings. Its stack trace shows only the user's code. */

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.Choices;
@@ -7,6 +8,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.check.Verdict;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
@@ -56,8 +58,11 @@ public final class EmbeddedSuite {
         SuiteOptions options = options(type, executions, settings);
         Queue<ClassJudge> idle = IDLE.computeIfAbsent(type.getClassLoader(), EmbeddedSuite::closedWith);
         ClassJudge judge = Objects.requireNonNullElseGet(
-                idle.poll(), () -> new ClassJudge(options.classPath(), Verdict.NOTES::note, () -> false));
-        try {
+                idle.poll(), () -> new ClassJudge(options.classPath(), TestLog::print, () -> false));
+        try (TestLog log = new TestLog(type.getSimpleName(), "replaying")) {
+            if (options.executions() > 0) {
+                log.begins("running in up to " + Quantity.of(options.executions(), "order"));
+            }
             return judge.judge(new TestSelection(type.getName(), tests), options);
         } finally {
             idle.add(judge);

@@ -1,0 +1,37 @@
+package dev.heddle.runner;
+
+import dev.heddle.harness.fuzz.WallClock;
+import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.function.Consumer;
+
+/** A status that is written to the log of a build or a test at intervals, until it is closed. */
+public final class StatusLog extends Status {
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final Timer timer = new Timer("heddle-status", true);
+
+    /** Writes the first lines after two seconds, and then every ten seconds. */
+    public StatusLog(Consumer<String> log) {
+        this(log, Duration.ofSeconds(BRIEF_SECONDS), INTERVAL);
+    }
+
+    StatusLog(Consumer<String> log, Duration delay, Duration interval) {
+        super(WallClock::nanos);
+        timer.schedule(new TimerTask() {
+            @Override
+            public void run() {
+                synchronized (StatusLog.this) {
+                    lines(Integer.MAX_VALUE).forEach(log);
+                }
+            }
+        }, delay.toMillis(), interval.toMillis());
+    }
+
+    @Override
+    public void close() {
+        timer.cancel();
+        super.close();
+    }
+}

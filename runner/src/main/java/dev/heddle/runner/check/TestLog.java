@@ -1,0 +1,49 @@
+package dev.heddle.runner.check;
+
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.RunListener;
+import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusLog;
+
+/** Prints the notes of a test to standard error and, if the test takes long, what it is doing. */
+public final class TestLog implements RunListener, AutoCloseable {
+    static {
+        TargetClassPath.beforeWeaving(TestLog::print);
+    }
+
+    private final Status status;
+
+    /**
+     * @param test the name that precedes each line of the status
+     * @param work what the test does first
+     */
+    public TestLog(String test, String work) {
+        status = new StatusLog(line -> print(test + ": " + line));
+        status.begins(work);
+    }
+
+    /** Prints a note. */
+    public static void print(String message) {
+        System.err.println("heddle: " + message);
+    }
+
+    @Override
+    public void note(String message) {
+        print(message);
+    }
+
+    @Override
+    public void begins(String work) {
+        status.begins(work);
+    }
+
+    @Override
+    public void progress(String lines) {
+        status.progress(lines);
+    }
+
+    @Override
+    public void close() {
+        status.close();
+    }
+}
