@@ -53,10 +53,10 @@
     <module>examples/opendaylight</module>
     <module>examples/opendaylight-ownership</module>
     <module>cli</module>
-    <module>join</module>
-    <module>maven-plugin</module>
-    <module>benchmarks</module>
     <module>conformance</module>
+    <module>maven-plugin</module>
+    <module>join</module>
+    <module>benchmarks</module>
     <module>examples/cluster-defects</module>
   </modules>
 

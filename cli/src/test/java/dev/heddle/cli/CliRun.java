@@ -24,7 +24,7 @@ record CliRun(int exit, String out, String err) {
     /** The catalog of all runs, so that they pass their class loaders on. */
     private static final Catalog DISTRIBUTION = Catalog.ofDistribution();
 
-    /** Verifies finds in this JVM, which is much faster. The runs of {@link #distribution} start real JVMs. */
+    /** Verifies finds with classes that are loaded already. Only {@link #distribution} starts real JVMs. */
     private static final class ReplayingHere extends FreshJvm {
         private final Catalog catalog;
 

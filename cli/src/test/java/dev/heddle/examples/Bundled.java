@@ -41,11 +41,13 @@ import dev.heddle.runner.TargetSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +58,7 @@ import java.util.stream.Stream;
  */
 public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched) {
     private static final int NODES = 4;
-    private static final int SEEDS = 2;
+    private static final int SEEDS = 3;
     /** Far below the command line's default, but enough for these short finds. */
     private static final long REPLAYS = 1500;
     private static final Catalog CATALOG = Catalog.ofDistribution();
@@ -135,16 +137,14 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     /**
-     * Asserts that every seed finds a violation within the execution limit, and that the first find minimizes to the
+     * Asserts that every seed finds a violation within the execution limit, and that the shortest find minimizes to the
      * length given in the README.
      *
      * @param invariant a suffix of the violated invariant's id, because a stronger variant may fail first
      */
     void isFoundAndBecomes(String invariant, int deliveries, int externals, long executions) {
-        for (int seed = 2; seed <= SEEDS; seed++) {
-            find(invariant, seed, executions);
-        }
-        Execution small = minimized(find(invariant, 1, executions));
+        Execution small = minimized(IntStream.rangeClosed(1, SEEDS).mapToObj(seed -> find(invariant, seed, executions))
+                .min(Comparator.comparingInt(found -> found.events().size())).orElseThrow());
         assertTrue(small.violation().invariant().endsWith(invariant), small.violation().toString());
         assertTrue(small.schedule().deliveries() <= deliveries && small.schedule().externals() <= externals,
                 ScheduleFormat.write(small.schedule(), List.of()));

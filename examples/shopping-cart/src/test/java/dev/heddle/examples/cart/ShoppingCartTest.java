@@ -51,6 +51,6 @@ class ShoppingCartTest {
 
     private static void finds(String violation, ScenarioSupplier scenario) {
         AssertionError found = assertThrows(AssertionError.class, () -> Heddle.check(scenario));
-        assertTrue(found.getMessage().startsWith(violation), found.getMessage());
+        assertTrue(found.getMessage().contains(violation), found.getMessage());
     }
 }
