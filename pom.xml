@@ -75,6 +75,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jline.version>3.26.3</jline.version>
     <jackson.version>2.21.2</jackson.version>
+    <asm.version>9.9.1</asm.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Tests run many classes for a
          short time, so the optimizing compiler costs more than it gains, and classes and their code need much room. -->
@@ -89,6 +90,16 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>

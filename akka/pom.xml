@@ -22,5 +22,14 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-junit</artifactId>
     </dependency>
+    <!-- Maven chooses the nearest version of a library, and the modules for clusters depend on an old ASM. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -19,7 +19,6 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-tree</artifactId>
-      <version>9.9.1</version>
     </dependency>
     <!-- Attaches to the running JVM if it was started without Heddle's agent, as in a test. -->
     <dependency>
