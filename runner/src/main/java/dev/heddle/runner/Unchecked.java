@@ -53,7 +53,7 @@ public record Unchecked(List<String> clauses, boolean everything) {
         if (tally.commands() == 0 && !target.needsNoCommands()) {
             clauses.add("clients issued no commands");
         } else if (tally.commands() > 0 && tally.answers() == 0) {
-            clauses.add("none of " + Quantity.of(tally.commands(), "command") + " was answered");
+            clauses.add("answers, because none of " + Quantity.of(tally.commands(), "command") + " was answered");
         }
         List<String> situations = selected.stream().filter(Invariant::isSituation).map(Invariant::id).toList();
         unjudged.forEach((id, needs) -> clauses.add(situations.contains(id)
