@@ -3,6 +3,7 @@ package dev.heddle.runner.check;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +18,9 @@ import java.util.stream.Stream;
  */
 public record CaseResult(Status status, String message, List<String> details) {
     private static final int MAX_LINES = 200;
-    private static final int HEAD = 60;
+    /** The numbers of lines that are shown from the beginning and from the end of a longer trace. */
+    private static final int HEAD = 10;
+    private static final int TAIL = 20;
 
     /** The verdict on a case. A skipped case has neither passed nor failed. */
     public enum Status {
@@ -63,15 +66,23 @@ public record CaseResult(Status status, String message, List<String> details) {
         return trace.lines().dropWhile(line -> !line.isEmpty()).skip(1).toList();
     }
 
-    /** Returns the lines, without the middle if there are too many. */
+    /** Returns the lines, without the middle if there are too many. The explanation at their beginning is kept. */
     private static List<String> folded(List<String> lines) {
         if (lines.size() <= MAX_LINES) {
             return lines;
         }
-        List<String> shown = new ArrayList<>(lines.subList(0, HEAD));
-        shown.add("\u2026 " + Quantity.of(lines.size() - MAX_LINES, "line") + " omitted");
-        shown.addAll(lines.subList(lines.size() - (MAX_LINES - HEAD), lines.size()));
+        int explanation = (int) lines.stream().takeWhile(line -> line.startsWith("#")).count();
+        int head = Math.min(Math.max(HEAD, explanation), MAX_LINES - TAIL);
+        List<String> shown = new ArrayList<>(lines.subList(0, head));
+        shown.add("\u2026 " + Quantity.of(lines.size() - head - TAIL, "line") + " omitted");
+        shown.addAll(lines.subList(lines.size() - TAIL, lines.size()));
         return shown;
+    }
+
+    /** Returns this result with a line that names its report page. */
+    CaseResult shownIn(Path page) {
+        return new CaseResult(
+                status, message, Stream.concat(details.stream(), Stream.of("look at it: " + page)).toList());
     }
 
     /** Returns the message and the details. */

@@ -27,7 +27,8 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
         RunFiles files = RunFiles.in(folder(), options.header(), log::note);
         FuzzRun.Plan plan = new FuzzRun.Plan(options, false, Long.MAX_VALUE, Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
-        return new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target);
+        CaseResult judged = new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target);
+        return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());
     }
 
     /** Returns the test's folder below the output folder of the build. */
