@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,9 +53,9 @@ record Environment(
                 interrupts, shown);
     }
 
-    /** Returns this environment with a status in its standard error, which the Maven plugin logs at once. */
-    Environment loggingStatus() {
-        Status logged = new StatusLog(line -> err.println("progress: " + line));
+    /** Returns this environment with a status in its standard error, which begins after a delay. */
+    Environment loggingStatus(Duration delay) {
+        Status logged = new StatusLog(line -> err.println(Launch.PROGRESS + line), delay, StatusLog.INTERVAL);
         return new Environment(in, out, err, catalog, freshJvm, interrupts, logged);
     }
 

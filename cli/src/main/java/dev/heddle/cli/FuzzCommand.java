@@ -172,6 +172,9 @@ final class FuzzCommand extends Subcommand {
     private void tell(SavedFind find) {
         if (!output().quiet() && find.error() == null) {
             FuzzReport.lines(find).forEach(output()::line);
+            if (output().json() && Launch.isInBuild() && find.violation() != null) {
+                output().note(Launch.PROGRESS + find.violation().headline());
+            }
             if (find.replayable() && minimizes()) {
                 output().line("  replay it with " + verifier().command(find.schedule()));
             }

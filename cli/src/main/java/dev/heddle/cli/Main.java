@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
@@ -27,7 +28,7 @@ public final class Main {
                 System.in, System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
                 new Interrupts());
         if (!Arrays.asList(arguments).contains("--quiet")) {
-            environment = withStatus(environment);
+            environment = withStatus(environment, Arrays.asList(arguments).contains("--json"));
         }
         // Actors may print, but standard output belongs to the result, which may be one JSON object.
         PrintStream actors = unclosable(environment.err());
@@ -36,12 +37,15 @@ public final class Main {
         start(arguments, environment);
     }
 
-    private static Environment withStatus(Environment environment) {
+    private static Environment withStatus(Environment environment, boolean json) {
         // The script knows if standard error is a terminal too; a JVM cannot tell.
         if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")) {
             return environment.showingStatus();
+        } else if (Launch.isInBuild()) {
+            return environment.loggingStatus(StatusLog.DELAY);
         }
-        return Launch.isInBuild() ? environment.loggingStatus() : environment;
+        // Scripts read this output, so a brief command adds nothing to it.
+        return json ? environment : environment.loggingStatus(StatusLog.INTERVAL);
     }
 
     /** Wraps a stream so that callers can neither close nor lock it. */

@@ -8,16 +8,15 @@ import java.util.function.Consumer;
 
 /** A status that is written to the log of a build or a test at intervals, until it is closed. */
 public final class StatusLog extends Status {
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    /** The usual time before the first line. */
+    public static final Duration DELAY = Duration.ofSeconds(BRIEF_SECONDS);
+    /** The usual time between two lines. */
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Timer timer = new Timer("heddle-status", true);
 
-    /** Writes the first lines after two seconds, and then every ten seconds. */
-    public StatusLog(Consumer<String> log) {
-        this(log, Duration.ofSeconds(BRIEF_SECONDS), INTERVAL);
-    }
-
-    StatusLog(Consumer<String> log, Duration delay, Duration interval) {
+    /** Writes the status after a delay, and then at each interval. */
+    public StatusLog(Consumer<String> log, Duration delay, Duration interval) {
         super(WallClock::nanos);
         timer.schedule(new TimerTask() {
             @Override

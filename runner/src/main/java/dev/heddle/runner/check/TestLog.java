@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
+import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.Status;
 import dev.heddle.runner.StatusLog;
 
@@ -11,6 +12,7 @@ public final class TestLog implements RunListener, AutoCloseable {
         TargetClassPath.beforeWeaving(TestLog::print);
     }
 
+    private final String test;
     private final Status status;
 
     /**
@@ -18,13 +20,22 @@ public final class TestLog implements RunListener, AutoCloseable {
      * @param work what the test does first
      */
     public TestLog(String test, String work) {
-        status = new StatusLog(line -> print(test + ": " + line));
+        this.test = test;
+        status = new StatusLog(line -> print(test + ": " + line), StatusLog.DELAY, StatusLog.INTERVAL);
         status.begins(work);
     }
 
     /** Prints a note. */
     public static void print(String message) {
         System.err.println("heddle: " + message);
+    }
+
+    /** Tells of a violation at once, because minimizing it may take minutes. */
+    @Override
+    public void found(SavedFind find) {
+        if (find.violation() != null) {
+            print(test + ": " + find.violation().headline());
+        }
     }
 
     @Override

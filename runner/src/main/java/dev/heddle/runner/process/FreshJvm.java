@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Runs this program in child JVMs with the same binary, flags and class path. */
 public class FreshJvm {
+    /** The lines about a child's progress, which are no part of its result. */
+    private static final Pattern PROGRESS = Pattern.compile("(?m)^" + Launch.PROGRESS + ".*\\R");
     /** The time limit of a child JVM. */
     private static final long LIMIT_MINUTES = 30;
     /** Flags that are not passed on, as only one process can use a debugger's port or write a class archive. */
@@ -68,7 +71,7 @@ public class FreshJvm {
             running.add(process);
             try {
                 process.getOutputStream().close();
-                return new Result(exit(process), read(out), read(err));
+                return new Result(exit(process), read(out), PROGRESS.matcher(read(err)).replaceAll(""));
             } finally {
                 process.destroyForcibly();
                 running.remove(process);

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** The command lines of this process, as reports show them. */
 public final class Launch {
+    /** The prefix of the lines in standard error that tell what this process is doing. */
+    public static final String PROGRESS = "progress: ";
+
     /** The property in which a build plugin passes the prefix of its replay command. */
     private static final String REPLAY = "heddle.replay";
 

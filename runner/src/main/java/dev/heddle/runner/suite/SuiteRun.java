@@ -11,15 +11,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Runs test classes on several workers. Each class runs on one worker, in the same orders on any. */
 public final class SuiteRun {
-    private static final long POLL_MILLIS = 100;
-
     private final SuiteOptions options;
     private final RunListener listener;
     private final RunControl control;
@@ -48,8 +44,8 @@ public final class SuiteRun {
             }
             List<TestVerdict> all = new ArrayList<>();
             for (int i = 0; i < classes.size(); i++) {
-                String status = "class " + (i + 1) + " of " + classes.size() + ": " + classes.get(i).className();
-                List<TestVerdict> verdicts = await(results.get(i), status);
+                listener.begins("class " + (i + 1) + " of " + classes.size() + ": " + classes.get(i).className());
+                List<TestVerdict> verdicts = await(results.get(i));
                 judged.accept(verdicts);
                 all.addAll(verdicts);
             }
@@ -72,18 +68,14 @@ public final class SuiteRun {
         }
     }
 
-    private List<TestVerdict> await(Future<List<TestVerdict>> result, String status) {
-        while (true) {
-            try {
-                return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                listener.progress(status);
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while waiting for the tests", e);
-            }
+    private static List<TestVerdict> await(Future<List<TestVerdict>> result) {
+        try {
+            return result.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for the tests", e);
         }
     }
 }
