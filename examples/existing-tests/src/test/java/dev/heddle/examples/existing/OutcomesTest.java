@@ -75,7 +75,7 @@ class OutcomesTest {
         List<String> races =
                 List.of("pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet", "wakeUpIsLost");
         List<TestVerdict> verdicts =
-                EmbeddedSuite.judge(Class.forName(PACKAGE + "rare.RareRaces"), races, 50, key -> null);
+                EmbeddedSuite.judge(Class.forName(PACKAGE + "rare.RareRaces"), races, 100, key -> null);
         assertTrue(verdicts.stream().filter(verdict -> verdict.outcome() == Kind.FLAKY).count() >= 3,
                 verdicts.stream().map(TestVerdict::headline).toList().toString());
     }
