@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** What a run is doing now. Subclasses show it. Thread-safe. */
+/** The current activity of a run, which subclasses print to a terminal or a log. Thread-safe. */
 public class Status implements AutoCloseable {
     /** Work that ends sooner is shown without its duration. */
     protected static final long BRIEF_SECONDS = 2;
