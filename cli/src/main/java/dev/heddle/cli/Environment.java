@@ -9,7 +9,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.runner.FreshJvmVerifier;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunControl;
-import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusDisplay;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.FreshJvm;
@@ -36,12 +36,12 @@ record Environment(
         Catalog catalog,
         FreshJvm freshJvm,
         Interrupts interrupts,
-        Status status) {
+        StatusDisplay status) {
     /** Creates an environment without a terminal. */
     Environment(
             InputStream in, PrintStream out, PrintStream err, Catalog catalog, FreshJvm freshJvm,
             Interrupts interrupts) {
-        this(in, out, err, catalog, freshJvm, interrupts, Status.hidden());
+        this(in, out, err, catalog, freshJvm, interrupts, StatusDisplay.hidden());
     }
 
     /** Returns this environment with a status line on its terminal. */
@@ -55,7 +55,7 @@ record Environment(
 
     /** Returns this environment with a status in its standard error, which begins after a delay. */
     Environment loggingStatus(Duration delay) {
-        Status logged = new StatusLog(line -> err.println(Launch.PROGRESS + line), delay, StatusLog.INTERVAL);
+        StatusDisplay logged = new StatusLog(line -> err.println(Launch.PROGRESS + line), delay, StatusLog.INTERVAL);
         return new Environment(in, out, err, catalog, freshJvm, interrupts, logged);
     }
 

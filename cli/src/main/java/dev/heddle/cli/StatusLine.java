@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusDisplay;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * The last lines of a terminal, which show what the program is doing. They are erased before anything else is printed.
  * Thread-safe.
  */
-final class StatusLine extends Status {
+final class StatusLine extends StatusDisplay {
     /** A line that wraps could not be erased. */
     private static final int WIDTH = 79;
 

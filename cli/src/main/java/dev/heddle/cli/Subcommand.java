@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusDisplay;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ParentCommand;
 
@@ -17,7 +17,7 @@ abstract class Subcommand implements Callable<Integer> {
         return root.output;
     }
 
-    final Status status() {
+    final StatusDisplay status() {
         return root.environment.status();
     }
 }

@@ -2,7 +2,7 @@ package dev.heddle.cli;
 
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.SavedFind;
-import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusDisplay;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param finds prints a find
  */
-record TerminalListener(Output output, Status status, Consumer<SavedFind> finds) implements RunListener {
+record TerminalListener(Output output, StatusDisplay status, Consumer<SavedFind> finds) implements RunListener {
     private static final Logger LOG = LoggerFactory.getLogger(TerminalListener.class);
 
     @Override

@@ -7,7 +7,7 @@ import java.util.TimerTask;
 import java.util.function.Consumer;
 
 /** A status that is written to the log of a build or a test at intervals, until it is closed. */
-public final class StatusLog extends Status {
+public final class StatusLog extends StatusDisplay {
     /** The usual time before the first line. */
     public static final Duration DELAY = Duration.ofSeconds(BRIEF_SECONDS);
     /** The usual time between two lines. */
@@ -21,9 +21,8 @@ public final class StatusLog extends Status {
         timer.schedule(new TimerTask() {
             @Override
             public void run() {
-                synchronized (StatusLog.this) {
-                    lines(Integer.MAX_VALUE).forEach(log);
-                }
+                // No lock is held here, because a handler that hangs may block the log.
+                lines(Integer.MAX_VALUE).forEach(log);
             }
         }, delay.toMillis(), interval.toMillis());
     }

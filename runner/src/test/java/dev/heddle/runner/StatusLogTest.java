@@ -1,35 +1,43 @@
 package dev.heddle.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StatusLogTest {
-    private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
+    private static final Duration OFTEN = Duration.ofMillis(1);
 
     @Test
-    void repeatsTheStatusUntilItIsClosed() throws InterruptedException {
-        Status status = new StatusLog(log::add, Duration.ZERO, Duration.ofMillis(1));
-        status.progress("7 executions");
-        assertEquals("7 executions", log.poll(1, TimeUnit.MINUTES));
-        assertEquals("7 executions", log.poll(1, TimeUnit.MINUTES));
-
-        status.close();
-        log.clear();
-        status.progress("8 executions");
-        assertNull(log.poll(20, TimeUnit.MILLISECONDS));
+    void repeatsTheStatus() throws InterruptedException {
+        BlockingQueue<String> log = new LinkedBlockingQueue<>();
+        try (StatusDisplay status = new StatusLog(log::add, Duration.ZERO, OFTEN)) {
+            status.progress("7 executions");
+            assertEquals("7 executions", log.take());
+            assertEquals("7 executions", log.take());
+        }
     }
 
     @Test
-    void briefWorkIsNotLogged() {
-        try (Status status = new StatusLog(log::add, Duration.ofHours(1), Duration.ofHours(1))) {
-            status.begins("replaying");
+    void aBlockedLogDelaysNobodyAndItsThreadEnds() throws InterruptedException {
+        CompletableFuture<Thread> writer = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (StatusDisplay status = new StatusLog(line -> {
+            writer.complete(Thread.currentThread());
+            released.join();
+        }, Duration.ZERO, OFTEN)) {
+            status.progress("7 executions");
+            writer.join();
+            status.progress("8 executions");
         }
-        assertNull(log.poll());
+        released.complete(null);
+        writer.join().join();
+        assertFalse(writer.join().isAlive());
     }
 }

@@ -3,7 +3,7 @@ package dev.heddle.runner.check;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.SavedFind;
-import dev.heddle.runner.Status;
+import dev.heddle.runner.StatusDisplay;
 import dev.heddle.runner.StatusLog;
 
 /** Prints the notes of a test to standard error and, if the test takes long, what it is doing. */
@@ -13,7 +13,7 @@ public final class TestLog implements RunListener, AutoCloseable {
     }
 
     private final String test;
-    private final Status status;
+    private final StatusDisplay status;
 
     /**
      * @param test the name that precedes each line of the status

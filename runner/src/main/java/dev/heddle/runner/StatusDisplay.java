@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** The current activity of a run, which subclasses print to a terminal or a log. Thread-safe. */
-public class Status implements AutoCloseable {
+public class StatusDisplay implements AutoCloseable {
     /** Work that ends sooner is shown without its duration. */
     protected static final long BRIEF_SECONDS = 2;
 
@@ -16,13 +16,13 @@ public class Status implements AutoCloseable {
     private boolean closed;
 
     /** @param clock returns the time in nanoseconds */
-    protected Status(LongSupplier clock) {
+    protected StatusDisplay(LongSupplier clock) {
         this.clock = clock;
     }
 
     /** Returns a status that is not shown. */
-    public static Status hidden() {
-        return new Status(() -> 0);
+    public static StatusDisplay hidden() {
+        return new StatusDisplay(() -> 0);
     }
 
     /** Shows work that reports no progress, with the seconds since it began. */
