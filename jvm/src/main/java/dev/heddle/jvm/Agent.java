@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.agent.Installer;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * The agent that rewrites the JDK's classes, once for each JVM. The JVM calls this class if Heddle's jar is its agent.
@@ -60,6 +62,7 @@ public final class Agent {
     }
 
     private static void rewriteJdk() {
+        requireAsm();
         jvm = jvm == null ? attach() : jvm;
         Set<Module> heddle = Set.of(Agent.class.getModule());
         jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
@@ -74,6 +77,17 @@ public final class Agent {
 
     static boolean isInstalled() {
         return installed;
+    }
+
+    /** Checks that ASM knows the classes of Java 17. A user's dependencies may have selected an older version. */
+    private static void requireAsm() {
+        try {
+            Opcodes.class.getField("V17");
+            ClassNode.class.getField("permittedSubclasses");
+        } catch (NoSuchFieldException | LinkageError e) {
+            throw new IllegalStateException("the project's version of ASM is too old for Heddle; add the same version"
+                    + " of org.ow2.asm:asm and org.ow2.asm:asm-tree, 9.1 or newer, to its test dependencies", e);
+        }
     }
 
     private static Instrumentation attach() {

@@ -75,10 +75,6 @@ public final class TargetClassPath implements AutoCloseable {
             return new TargetClassPath(opened, parent, cache);
         } catch (RuntimeException | Error e) {
             opened.close();
-            if (e instanceof LinkageError && e.toString().matches(".*org.objectweb.asm.*")) {
-                throw new LoadingException("the project's version of ASM is too old for Heddle; add org.ow2.asm:asm"
-                        + " and org.ow2.asm:asm-tree, version 9.9.1 or newer, to its test dependencies", e);
-            }
             throw e;
         }
     }
