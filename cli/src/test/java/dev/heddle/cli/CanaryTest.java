@@ -77,10 +77,9 @@ class CanaryTest {
                 at 1s command c1 -> a go
                 at 2s end
                 """).toString();
-        for (int i = 0; i < 2; i++) {
-            CliRun run = CliRun.withTestClasses("replay", schedule);
-            assertTrue((run.out() + run.err()).contains("tried to end the JVM"), run.toString());
-        }
+        CliRun first = CliRun.withTestClasses("replay", schedule);
+        assertTrue((first.out() + first.err()).contains("tried to end the JVM"), first.toString());
+        assertEquals(first, CliRun.withTestClasses("replay", schedule));
     }
 
     @Test

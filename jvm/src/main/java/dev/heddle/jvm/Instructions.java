@@ -1,9 +1,16 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
 
 /** The methods that rewritten code calls at instructions other than calls. */
 public final class Instructions {
+    /** The loaders of the classes whose shared initializers have failed. */
+    static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
+            Collections.newSetFromMap(new WeakHashMap<>()));
+
     private Instructions() {}
 
     /** Returns true if the calling thread runs or observes a simulation. */
@@ -49,6 +56,12 @@ public final class Instructions {
         if (carrier != null && --carrier.initializers == 0) {
             carrier.running = carrier.beforeInitializers;
         }
+    }
+
+    /** Called if the initializer of a class that all processes share has thrown. The class stays unusable. */
+    public static void failInitializer(Class<?> type) {
+        SimulatedJvm.outside(() -> BROKEN_LOADERS.add(type.getClassLoader()));
+        endInitializer();
     }
 
     /** Called before a {@code catch} or {@code finally} block, which must not run if its node has crashed. */

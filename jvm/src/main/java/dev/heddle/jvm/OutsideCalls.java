@@ -7,18 +7,11 @@ import dev.heddle.jvm.rewriting.Intercept;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
 public final class OutsideCalls {
     private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
-
-    /** The loaders in which a refusal has ended the initializer of a class that all processes share. */
-    static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
-            Collections.newSetFromMap(new WeakHashMap<>()));
 
     private OutsideCalls() {}
 
@@ -32,11 +25,7 @@ public final class OutsideCalls {
             return thread.refuse(what, remedy);
         }
         Carrier carrier = Carrier.current();
-        SimulatedThread initializing = null;
-        if (carrier != null && carrier.initializers > 0) {
-            initializing = carrier.beforeInitializers;
-            SimulatedJvm.outside(() -> BROKEN_LOADERS.add(Thread.currentThread().getContextClassLoader()));
-        }
+        SimulatedThread initializing = carrier != null && carrier.initializers > 0 ? carrier.beforeInitializers : null;
         if (initializing != null && initializing.process.onRefusal != null) {
             // The class stays broken for all processes, so this execution must not go on either.
             Error error = initializing.refuse(what, remedy);

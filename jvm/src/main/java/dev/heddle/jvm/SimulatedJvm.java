@@ -87,9 +87,9 @@ public final class SimulatedJvm {
         });
     }
 
-    /** Returns true if a class of this loader stays unusable, because its initializer did something uncontrolled. */
+    /** Returns true if a class of this loader stays unusable, because its initializer has failed. */
     public static boolean hasBrokenClass(ClassLoader loader) {
-        return OutsideCalls.BROKEN_LOADERS.contains(loader);
+        return Instructions.BROKEN_LOADERS.contains(loader);
     }
 
     /** Returns an object of a class without running a constructor. */

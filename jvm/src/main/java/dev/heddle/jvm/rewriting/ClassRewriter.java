@@ -95,8 +95,10 @@ public final class ClassRewriter implements Opcodes {
         if (perProcess) {
             statics.rewrite(type);
         } else if (initializer != null) {
+            InsnList failed = call(Handlers.Fixed.FAIL_INITIALIZER);
+            failed.insert(new LdcInsnNode(Type.getObjectType(type.name)));
             Code.surround(type, initializer, call(Handlers.Fixed.BEGIN_INITIALIZER),
-                    () -> call(Handlers.Fixed.END_INITIALIZER));
+                    () -> call(Handlers.Fixed.END_INITIALIZER), failed);
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);

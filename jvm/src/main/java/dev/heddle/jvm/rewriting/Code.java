@@ -119,6 +119,12 @@ final class Code implements Opcodes {
 
     /** Surrounds a method's body with instructions, like {@code before; try { body } finally { after }}. */
     static void surround(ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after) {
+        surround(type, method, before, after, after.get());
+    }
+
+    /** Surrounds a method's body with instructions. If the body throws, {@code failed} runs, and not {@code after}. */
+    static void surround(
+            ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after, InsnList failed) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction.getOpcode() >= IRETURN && instruction.getOpcode() <= RETURN) {
                 method.instructions.insertBefore(instruction, after.get());
@@ -134,7 +140,7 @@ final class Code implements Opcodes {
             method.instructions.add(
                     new FrameNode(F_FULL, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
         }
-        method.instructions.add(after.get());
+        method.instructions.add(failed);
         method.instructions.add(new InsnNode(ATHROW));
         method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
     }

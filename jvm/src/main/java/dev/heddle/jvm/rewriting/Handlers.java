@@ -17,6 +17,7 @@ public final class Handlers {
         USE_STATICS("useStatics"),
         BEGIN_INITIALIZER("beginInitializer"),
         END_INITIALIZER("endInitializer"),
+        FAIL_INITIALIZER("failInitializer"),
         CAUGHT("caught"),
         POLL("poll"),
         OPERATION("operation"),
