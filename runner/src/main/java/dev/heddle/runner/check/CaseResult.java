@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 public record CaseResult(Status status, String message, List<String> details) {
     private static final int MAX_LINES = 200;
-    /** The numbers of lines that are shown from the beginning and from the end of a longer trace. */
-    private static final int HEAD = 10;
+    /** The numbers of lines that are shown from the beginning and from the end of a longer text. */
+    private static final int HEAD = 60;
     private static final int TAIL = 20;
 
     /** The verdict on a case. A skipped case has neither passed nor failed. */
@@ -66,16 +66,24 @@ public record CaseResult(Status status, String message, List<String> details) {
         return trace.lines().dropWhile(line -> !line.isEmpty()).skip(1).toList();
     }
 
-    /** Returns the lines, without the middle if there are too many. The explanation at their beginning is kept. */
+    /** Shortens a long text. A trace keeps its explanation and its last steps, and any other text its two ends. */
     private static List<String> folded(List<String> lines) {
         if (lines.size() <= MAX_LINES) {
             return lines;
         }
         int explanation = (int) lines.stream().takeWhile(line -> line.startsWith("#")).count();
-        int head = Math.min(Math.max(HEAD, explanation), MAX_LINES - TAIL);
-        List<String> shown = new ArrayList<>(lines.subList(0, head));
-        shown.add("\u2026 " + Quantity.of(lines.size() - head - TAIL, "line") + " omitted");
-        shown.addAll(lines.subList(lines.size() - TAIL, lines.size()));
+        List<String> shown = ends(lines.subList(0, explanation), HEAD, MAX_LINES - HEAD - TAIL);
+        shown.addAll(ends(lines.subList(explanation, lines.size()), explanation == 0 ? HEAD : 0, TAIL));
+        return shown;
+    }
+
+    private static List<String> ends(List<String> lines, int head, int tail) {
+        List<String> shown = new ArrayList<>(lines);
+        int omitted = lines.size() - head - tail;
+        if (omitted > 0) {
+            shown.subList(head, head + omitted).clear();
+            shown.add(head, "\u2026 " + Quantity.of(omitted, "line") + " omitted");
+        }
         return shown;
     }
 
