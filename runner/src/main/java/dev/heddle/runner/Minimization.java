@@ -88,18 +88,18 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(progress.name + ".schedule", text(smallest, progress.from));
         context.listener().begins("explaining " + progress.name + ".schedule");
-        saveTrace(smallest, progress.name + ".trace");
+        String trace = saveTrace(smallest, progress.name + ".trace");
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
             others.add(new MinimizedFind.Other(other, files.saveNext("other", text(other, progress.from))));
         }
         if (file == null || context.control().stopRequested()) {
-            return new MinimizedFind(minimized, file, others, Verification.NONE, null);
+            return new MinimizedFind(minimized, file, trace, others, Verification.NONE, null);
         }
         RunContext.Verified verified =
                 context.verify(file, recorded(smallest), "unverified-" + progress.name + ".schedule", files,
                 target);
-        return new MinimizedFind(minimized, verified.file(), others, verified.result(), null);
+        return new MinimizedFind(minimized, verified.file(), trace, others, verified.result(), null);
     }
 
     private static Schedule recorded(Execution execution) {
@@ -112,12 +112,15 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return ScheduleFormat.write(recorded(execution), List.of(summary, "minimized from " + from.length()));
     }
 
-    /** Saves the explanation and the steps. An error here does not change the result. */
-    private void saveTrace(Execution execution, String name) {
+    /** Saves the explanation and the steps. Returns their text, or null after an error. */
+    private String saveTrace(Execution execution, String name) {
         try {
-            files.save(name, target.traceFormatter().of(execution.schedule(), execution.violation()));
+            String trace = target.traceFormatter().of(execution.schedule(), execution.violation());
+            files.save(name, trace);
+            return trace;
         } catch (HookError | RuntimeException e) {
             context.listener().note(name + " could not be generated: " + e);
+            return null;
         }
     }
 

@@ -12,11 +12,13 @@ import java.util.List;
  *
  * @param minimized null if minimizing was refused
  * @param schedule the saved schedule, or null
+ * @param trace the text of its trace file, or null if there is none
  * @param others the other violations that occurred
  * @param refusal the reason why minimizing was refused, or null
  */
 public record MinimizedFind(
-        Minimized minimized, Path schedule, List<Other> others, Verification verification, Refusal refusal) {
+        Minimized minimized, Path schedule, String trace, List<Other> others, Verification verification,
+        Refusal refusal) {
 
     /** An execution with another violation. Its file is null if it could not be saved. */
     public record Other(Execution execution, Path file) {}
@@ -35,7 +37,7 @@ public record MinimizedFind(
 
     /** @param best the best schedule so far, or null */
     static MinimizedFind refused(Refusal refusal, Path best) {
-        return new MinimizedFind(null, best, List.of(), Verification.NONE, refusal);
+        return new MinimizedFind(null, best, null, List.of(), Verification.NONE, refusal);
     }
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */

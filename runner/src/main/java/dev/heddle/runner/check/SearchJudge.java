@@ -3,7 +3,6 @@ package dev.heddle.runner.check;
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.ResolvedTarget;
@@ -80,9 +79,11 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
     }
 
     private static List<String> explanation(SavedFind find, ResolvedTarget target) {
-        Schedule shortest =
-                find.shortened() ? find.minimized().minimized().execution().schedule() : find.find().schedule();
-        return CaseResult.lines(target.traceFormatter().of(shortest, find.shortestViolation()));
+        if (find.shortened()) {
+            String trace = find.minimized().trace();
+            return trace == null ? List.of("It could not be explained.") : CaseResult.lines(trace);
+        }
+        return CaseResult.lines(target.traceFormatter().of(find.find().schedule(), find.violation()));
     }
 
     /** Returns the instructions for keeping a schedule and for replaying it. */
