@@ -74,6 +74,13 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- All remaining modules wait for this one, so its tests get both cores. -->
+          <forkCount>2</forkCount>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- The oldest supported Akka, on the older Scala, for the tests of loading: not on their class path. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.9.0</version>

@@ -20,6 +20,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -41,7 +42,19 @@ record Verdict(int exitCode, String report) {
         try {
             return campaign.get();
         } finally {
-            group.interrupt();
+            release(group);
+        }
+    }
+
+    /** Interrupts the threads until none of them runs. One interrupt reaches only the handler that is running. */
+    private static void release(ThreadGroup group) {
+        Thread[] threads = new Thread[group.activeCount()];
+        int count = group.enumerate(threads);
+        for (Thread thread : Arrays.copyOf(threads, count)) {
+            do {
+                thread.interrupt();
+                Thread.yield();
+            } while (thread.getState() == Thread.State.RUNNABLE);
         }
     }
 

@@ -1,12 +1,13 @@
 package dev.heddle.trial;
 
 import akka.actor.AbstractActor;
+import java.security.Security;
 
 /** An actor that is filled drop by drop and holds three drops. */
 final class Glass extends AbstractActor {
     static final int HOLDS = 3;
 
-    /** The system property that ends a hang. A static field would not reach the class loader under test. */
+    /** The security property that ends a hang. Each node has its own static fields and system properties. */
     static final String RELEASED = "glass.released";
 
     private final boolean spills;
@@ -30,7 +31,7 @@ final class Glass extends AbstractActor {
     private void poured() {
         boolean loops = hangs;
         while (loops) {
-            loops = System.getProperty(RELEASED) == null;
+            loops = Security.getProperty(RELEASED) == null;
         }
         if (drops < HOLDS || spills) {
             drops++;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -291,7 +292,7 @@ class HeddleTestTest {
             assertHas(only(run(Hangs.class)), TestExecutionResult.Status.FAILED,
                     "rejected: a handler has been running for ", "Glass.poured", "it keeps running", "found.schedule");
         } finally {
-            System.setProperty(Glass.RELEASED, "");
+            Security.setProperty(Glass.RELEASED, "");
         }
     }
 
