@@ -37,12 +37,15 @@ final class Chromium implements AutoCloseable {
     private final AtomicInteger calls = new AtomicInteger();
     private final Map<Integer, CompletableFuture<Json>> answers = new ConcurrentHashMap<>();
     private final List<Json> events = new CopyOnWriteArrayList<>();
+    private final String tab;
+    private String session;
 
     private Chromium(Process process, Path profile, String address) {
         this.process = process;
         this.profile = profile;
         socket = HttpClient.newHttpClient().newWebSocketBuilder()
                 .buildAsync(URI.create(address), new MessageListener()).join();
+        tab = call(null, "Target.createTarget", "{\"url\":\"about:blank\"}").get("targetId").text();
     }
 
     static Chromium start() throws IOException {
@@ -78,10 +81,12 @@ final class Chromium implements AutoCloseable {
                 .toString();
     }
 
-    /** Opens a blank page of the given size. */
+    /** Returns a page of the given size. It replaces the last one, because a new tab would start a new process. */
     Page page(int width, int height) {
-        String target = call(null, "Target.createTarget", "{\"url\":\"about:blank\"}").get("targetId").text();
-        String session = call(null, "Target.attachToTarget", "{\"targetId\":\"" + target + "\",\"flatten\":true}")
+        if (session != null) {
+            call(null, "Target.detachFromTarget", "{\"sessionId\":\"" + session + "\"}");
+        }
+        session = call(null, "Target.attachToTarget", "{\"targetId\":\"" + tab + "\",\"flatten\":true}")
                 .get("sessionId").text();
         return new Page(this, session, width, height);
     }
