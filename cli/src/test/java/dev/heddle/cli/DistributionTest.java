@@ -45,6 +45,12 @@ class DistributionTest {
     }
 
     @Test
+    void theRaftPassesTheAudit() {
+        CliRun run = distribution("audit", "raft", "--executions", "5", "--seed", "1");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+    }
+
+    @Test
     void repeatedBugIsAcceptedAndUnknownNamesAreRejected() {
         CliRun run = distribution("fuzz", "raft", "--bug", "raft-45", "--bug", "raft-45", "--executions", "1", "--out",
                 out.toString());

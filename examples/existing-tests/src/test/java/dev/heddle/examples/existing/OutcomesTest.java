@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,13 +73,12 @@ class OutcomesTest {
     }
 
     @Test
-    void mostRareRacesAreFound() throws ClassNotFoundException {
-        List<String> races =
-                List.of("pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet", "wakeUpIsLost");
+    void rareRacesAreFound() throws ClassNotFoundException {
+        List<String> races = List.of("pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet");
         List<TestVerdict> verdicts =
                 EmbeddedSuite.judge(Class.forName(PACKAGE + "rare.RareRaces"), races, 100, key -> null);
-        assertTrue(verdicts.stream().filter(verdict -> verdict.outcome() == Kind.FLAKY).count() >= 3,
-                verdicts.stream().map(TestVerdict::headline).toList().toString());
+        assertEquals(Set.copyOf(races), verdicts.stream().filter(verdict -> verdict.outcome() == Kind.FLAKY)
+                .map(TestVerdict::test).collect(Collectors.toSet()));
     }
 
     @Test
