@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AgentTest {
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
     @Test
     void aMissingFieldIsNamedInOneSentence() {
         Agent.install();
@@ -20,19 +22,25 @@ class AgentTest {
 
     @Test
     void aJvmThatIsStartedWithTheAgentNeedNotAttach(@TempDir Path folder) throws Exception {
-        assertEquals("installed", outputWithoutAttaching(AgentJar.flag(folder.resolve("agent.jar"))));
+        assertEquals("installed", outputWithoutAttaching(AgentJar.flag(folder.resolve("agent.jar")), CLASS_PATH));
     }
 
     @Test
     void aJvmThatCannotAttachSaysSo() throws Exception {
-        String output = outputWithoutAttaching("-Xshare:auto");
+        String output = outputWithoutAttaching("-Xshare:auto", CLASS_PATH);
         assertTrue(output.matches("cannot attach Heddle's agent to this JVM \\(.*\\); use a JDK .*"), output);
     }
 
-    private static String outputWithoutAttaching(String flag) throws IOException {
+    @Test
+    void anUnusableAsmIsReportedWithTheFix() throws Exception {
+        String output = outputWithoutAttaching("-Xshare:auto", CLASS_PATH.replace("asm-tree", "absent"));
+        assertTrue(output.startsWith("the project's version of ASM is too old for Heddle; add "), output);
+    }
+
+    private static String outputWithoutAttaching(String flag, String classPath) throws IOException {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 flag, "-XX:+DisableAttachMechanism", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), AgentTest.class.getName())
+                "-cp", classPath, AgentTest.class.getName())
                 .redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes()).strip();
     }
