@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Escapes local minima by mutating executions at random and shrinking the results.
  *
  * <p>Several walks run side by side, in rounds. Exploration ends after at least two rounds without a gain, once they
- * have cost half as many replays as it took to reach the last gain.
+ * are half as much work as shrinking and the rounds up to the last gain.
  */
 final class Exploration {
     static final int WALKS = 8;
@@ -22,10 +22,8 @@ final class Exploration {
     private static final double FAR_BEHIND = 1.1;
     /** The maximum number of lagging walks per round that restart from the best execution. */
     private static final int MOVED_WALKS = 2;
-    /** The execution length at which the replay budget is not scaled. */
-    private static final double USUAL_LENGTH = 25;
-    private static final double MIN_SHARE = 0.1;
-    private static final double MAX_SHARE = 4;
+    private static final double MIN_EFFORT = 0.1;
+    private static final double MAX_EFFORT = 4;
 
     /** The most that a mutation may add to the size. Larger results rarely shrink enough. */
     private static final int MAX_GROWTH = 1;
@@ -57,21 +55,26 @@ final class Exploration {
     SearchResult run(List<Execution> starts) {
         best = starts.get(0);
         List<Execution> ends = starts;
-        long spent = budget.replays();
-        long spentAtGain = spent;
-        for (int round = 1; !isExhausted(spentAtGain, spent) && !budget.isLow(); round++) {
-            spent += WALKS * replaysOfWalk();
+        long shrinking = budget.replays();
+        int lastGain = 0;
+        for (int round = 1; round <= lastGain + patience(shrinking, lastGain) && !budget.isLow(); round++) {
             ends = walk(round, nextStarts(ends));
             Execution smallest = Collections.min(ends, Size.ORDER);
-            spentAtGain = Size.BY_COUNT.compare(smallest, best) < 0 ? spent : spentAtGain;
+            lastGain = Size.BY_COUNT.compare(smallest, best) < 0 ? round : lastGain;
             best = Size.ORDER.compare(smallest, best) < 0 ? smallest : best;
         }
         return new SearchResult(best, List.of(), otherViolations);
     }
 
-    /** @param spentAtGain the replays up to the last gain, including those of shrinking */
-    private boolean isExhausted(long spentAtGain, long spent) {
-        return spent - spentAtGain >= Math.max(ROUNDS_WITHOUT_GAIN * WALKS * replaysOfWalk(), spentAtGain / 2);
+    /**
+     * Returns the number of rounds to try after a gain.
+     *
+     * @param shrinking the replays before exploration
+     * @param lastGain the round of the gain, from 1; 0 if there was none
+     */
+    private double patience(long shrinking, int lastGain) {
+        double roundsToGain = (double) shrinking / (WALKS * replaysOfWalk()) + lastGain;
+        return Math.max(ROUNDS_WITHOUT_GAIN, Math.ceil(roundsToGain / 2));
     }
 
     /** Returns the start of each walk: its previous result, or the best execution if the walk lags far behind. */
@@ -104,11 +107,10 @@ final class Exploration {
         return ends;
     }
 
-    /** Returns the replays of a walk in one round. The number of small changes grows with the square of the length. */
+    /** Returns the replays of a walk in one round. */
     private long replaysOfWalk() {
-        double length = Size.total(best) / USUAL_LENGTH;
         double equalPart = (double) replays / (WALKS * ROUNDS_WITHOUT_GAIN);
-        return Math.max(1, (long) (equalPart * Math.min(MAX_SHARE, Math.max(MIN_SHARE, length * length))));
+        return Math.max(1, (long) (equalPart * Size.effort(best, MIN_EFFORT, MAX_EFFORT)));
     }
 
     /** Changes and shrinks an execution repeatedly, and continues from every result that is not longer. */

@@ -31,7 +31,19 @@ public final class Size {
             .thenComparingLong(e -> occurrences(e.events()))
             .thenComparing(e -> text(e.events()));
 
+    /** The length of an execution that takes the usual effort to improve. */
+    private static final double USUAL_LENGTH = 25;
+
     private Size() {}
+
+    /**
+     * Returns the work that is worth spending on a shorter execution, as a multiple of the usual work within these
+     * bounds. Like the number of small changes, it grows with the square of the length.
+     */
+    static double effort(Execution execution, double min, double max) {
+        double length = total(execution) / USUAL_LENGTH;
+        return Math.min(max, Math.max(min, length * length));
+    }
 
     /** Returns the number of deliveries plus the number of external events; a boot counts as one of each. */
     public static int total(Execution execution) {
