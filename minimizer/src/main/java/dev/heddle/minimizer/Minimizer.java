@@ -2,6 +2,7 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Minimized.Ending;
@@ -30,9 +31,12 @@ import java.util.function.Supplier;
 public final class Minimizer {
     private static final int DESCENTS = 4;
     private static final int BRIEF_DESCENTS = 2;
-    /** The number of alternative executions to look for, and the attempts allowed for each. */
     private static final int OTHER_EXECUTIONS = 4;
-    private static final int MAX_RANDOM_EXECUTIONS = 64;
+    /** The random executions to try for each other execution. A long result raises this by {@link Size#effort}. */
+    private static final int USUAL_ATTEMPTS = 64;
+    private static final int MAX_EFFORT = 16;
+    /** The smallest cluster to search. In a smaller one, any failure takes the majority and may explain a violation. */
+    private static final int MIN_CLUSTER = 3;
 
     private final Supplier<? extends Experiment> experiments;
     private final Function<Execution, Plan> plans;
@@ -156,23 +160,39 @@ public final class Minimizer {
             Rng order = Rng.ofExecution(start.events().size(), i);
             tasks.add(experiment -> descend(optional(experiment, start), plan.shrinking(), start, order));
         }
-        for (int i = 0; options.afresh() && i < OTHER_EXECUTIONS; i++) {
-            long first = (long) i * MAX_RANDOM_EXECUTIONS;
-            tasks.add(experiment -> shrinkOther(optional(experiment, start), plan, start, first));
-        }
         List<SearchResult> results = new ArrayList<>(workers.runAll(tasks, this::tick));
+        if (options.afresh()) {
+            Execution smallest = results.stream().map(SearchResult::execution).min(Size.ORDER).orElseThrow();
+            results.addAll(shrinkOthers(workers, plan, start, smallest));
+        }
         results.forEach(this::addOtherViolations);
         results.sort(Comparator.comparing(SearchResult::execution, Size.ORDER));
         List<SearchResult> smaller = results.stream().filter(result -> result.execution() != start).toList();
         return smaller.isEmpty() ? results : smaller;
     }
 
-    /** Looks for another execution with the same violation and shrinks it; returns the start if there is none. */
-    private static SearchResult shrinkOther(Search search, Plan plan, Execution start, long first) {
-        Execution other = null;
-        for (long i = first; i < first + MAX_RANDOM_EXECUTIONS && other == null && !search.isOver(); i++) {
-            other = search.runRandom(start.schedule().header(), i);
+    /**
+     * Looks for other executions with the same violation, and shrinks them. A smaller cluster is tried first: removing
+     * a node changes the quorums, so shrinking rarely achieves it.
+     */
+    private List<SearchResult> shrinkOthers(WorkerPool workers, Plan plan, Execution start, Execution smallest) {
+        Header same = start.schedule().header();
+        int fewer = Math.max(MIN_CLUSTER, Math.min(smallest.nodes().size(), same.nodes() - 1));
+        List<Header> headers = fewer < same.nodes() ? List.of(same.withNodes(fewer), same) : List.of(same);
+        long attempts = (long) (USUAL_ATTEMPTS * Size.effort(smallest, 1, MAX_EFFORT));
+        List<Function<Experiment, SearchResult>> tasks = new ArrayList<>();
+        for (int i = 0; i < OTHER_EXECUTIONS; i++) {
+            long first = i * attempts;
+            tasks.add(experiment -> {
+                Search search = optional(experiment, start);
+                return shrinkOther(search, plan, start, search.firstRandom(headers, first, attempts));
+            });
         }
+        return workers.runAll(tasks, this::tick);
+    }
+
+    /** Shrinks another execution; returns the start if that is null. */
+    private static SearchResult shrinkOther(Search search, Plan plan, Execution start, Execution other) {
         if (other == null) {
             return new SearchResult(start, List.of(), search.otherViolations());
         }

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.world.UncontrolledException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -63,8 +64,25 @@ final class Search {
         return execution;
     }
 
-    /** Returns a random execution of the same target if it shows the wanted violation, else null. */
-    Execution runRandom(Header header, long number) {
+    /**
+     * Returns the first random execution that shows the wanted violation, or null.
+     *
+     * @param headers the targets to try, one after the other
+     * @param first the number of the first of the executions to try with each
+     */
+    Execution firstRandom(List<Header> headers, long first, long count) {
+        for (Header header : headers) {
+            for (long number = first; number < first + count && !isOver(); number++) {
+                Execution found = runRandom(header, number);
+                if (found != null) {
+                    return found;
+                }
+            }
+        }
+        return null;
+    }
+
+    private Execution runRandom(Header header, long number) {
         replays++;
         budget.countReplay();
         return wanted(() -> experiment.runRandom(header, number));

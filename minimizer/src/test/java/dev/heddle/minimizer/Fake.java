@@ -4,24 +4,24 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /** An experiment that is a plain function from events to a violation, or null. */
 public final class Fake implements Experiment {
     private final Function<List<Event>, Violation> violation;
-    private final LongFunction<List<Event>> random;
+    private final BiFunction<Header, Long, List<Event>> random;
     private int runs;
 
     public Fake(Function<List<Event>, Violation> violation) {
-        this(violation, number -> List.of());
+        this(violation, (header, number) -> List.of());
     }
 
-    /** @param random returns the events of random executions */
-    public Fake(Function<List<Event>, Violation> violation, LongFunction<List<Event>> random) {
+    /** @param random returns the events of a random execution by its target and its number */
+    public Fake(Function<List<Event>, Violation> violation, BiFunction<Header, Long, List<Event>> random) {
         this.violation = violation;
         this.random = random;
     }
@@ -38,9 +38,8 @@ public final class Fake implements Experiment {
 
     /** Returns the numbers of the commands among the events. */
     public static List<Integer> numbers(List<Event> events) {
-        List<Integer> numbers = new ArrayList<>();
-        events.forEach(e -> numbers.add(Integer.valueOf(EventShape.commandText(e).substring(1))));
-        return numbers;
+        return events.stream().map(EventShape::commandText).filter(Objects::nonNull)
+                .map(text -> Integer.valueOf(text.substring(1))).toList();
     }
 
     public static Violation violation(String id) {
@@ -60,12 +59,12 @@ public final class Fake implements Experiment {
 
     @Override
     public Execution runRandom(Header header, long number) {
-        return run(new Candidate(new Schedule(header, random.apply(number)), Matching.EQUAL));
+        return run(new Candidate(new Schedule(header, random.apply(header, number)), Matching.EQUAL));
     }
 
     public static Execution execution(Schedule schedule, Violation met) {
         return new Execution(
-                List.of("n1"), schedule, met,
+                IntStream.rangeClosed(1, schedule.header().nodes()).mapToObj(n -> "n" + n).toList(), schedule, met,
                 schedule.events().stream().map(e -> new Step(null, -1, List.of())).toList());
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.UncontrolledException;
@@ -17,8 +18,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -109,14 +111,14 @@ class MinimizerTest {
     private static final Function<List<Event>, Violation> PAIR_OR_OTHER = when(n -> n.contains(3) && n.contains(70)
             || n.contains(500));
 
-    private static Minimized afresh(LongFunction<List<Event>> own, boolean asked, int jobs) {
+    private static Minimized afresh(BiFunction<Header, Long, List<Event>> own, boolean asked, int jobs) {
         return new Minimizer(
                         () -> new Fake(PAIR_OR_OTHER, own), Passes.all(Set.of()),
                         new MinimizerOptions(jobs, 800, asked, false, LONG), MinimizerListener.NONE)
                 .run(first(100));
     }
 
-    private static List<Event> nowAndThen(long number) {
+    private static List<Event> nowAndThen(Header header, long number) {
         return number % 50 == 20 ? Fake.commands(900, 500, 901, 902).events() : List.of();
     }
 
@@ -131,9 +133,32 @@ class MinimizerTest {
         assertEquals(4, asked.stages().get(0).after().externals());
         assertEquals(asked.execution(), afresh(MinimizerTest::nowAndThen, true, 3).execution());
 
-        assertEquals(List.of(3, 70), Fake.numbers(afresh(number -> List.of(), true, 1).execution().events()));
+        assertEquals(
+                List.of(3, 70), Fake.numbers(afresh((header, number) -> List.of(), true, 1).execution().events()));
         assertEquals(
                 List.of(3, 70), Fake.numbers(afresh(MinimizerTest::nowAndThen, false, 1).execution().events()));
+    }
+
+    /** Returns the result for a find that needs all its events, if other executions need only the number 500. */
+    private static List<Integer> afterStalling(int events, int nodes, BiPredicate<Header, Long> fails) {
+        Fake fake = new Fake(when(n -> n.size() >= events || n.contains(500)),
+                (header, number) -> fails.test(header, number) ? Fake.commands(500).events() : List.of());
+        Schedule find = new Schedule(first(events).header().withNodes(nodes), first(events).events());
+        MinimizerOptions options = new MinimizerOptions(1, 16, LONG).lookingAfresh();
+        return Fake.numbers(new Minimizer(() -> fake, Passes.all(Set.of()), options, MinimizerListener.NONE)
+                .run(find).execution().events());
+    }
+
+    @Test
+    void otherExecutionsAreSoughtInSmallerClustersThatTolerateAFailure() {
+        assertEquals(List.of(500), afterStalling(5, 4, (header, number) -> header.nodes() == 3));
+        assertEquals(5, afterStalling(5, 3, (header, number) -> header.nodes() == 2).size());
+    }
+
+    @Test
+    void otherExecutionsAreSoughtLongerIfTheResultIsLong() {
+        assertEquals(List.of(500), afterStalling(60, 1, (header, number) -> number == 1000));
+        assertEquals(5, afterStalling(5, 1, (header, number) -> number == 1000).size());
     }
 
     @Test
@@ -141,7 +166,7 @@ class MinimizerTest {
         Minimized result = new Minimizer(
                         () -> new Fake(
                                 e -> Fake.numbers(e).contains(600) ? OTHER : PAIR_OR_OTHER.apply(e),
-                                number -> Fake.commands(600).events()),
+                                (header, number) -> Fake.commands(600).events()),
                         Passes.all(Set.of()), new MinimizerOptions(1, 800, LONG).lookingAfresh(),
                         MinimizerListener.NONE)
                 .run(first(100));
