@@ -41,7 +41,8 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
                 .network(test.network()).timing(test.timing()).latency(test.latency()).faults(test.faults())
                 .bugs(test.bugs()).options(test.options()).invariants(test.invariants())
                 .skipInvariants(test.skipInvariants()).strategy(test.strategy())
-                .maxDeliveries(test.maxDeliveries()).jobs(test.jobs()).corpus(test.corpus());
+                .maxDeliveries(test.maxDeliveries()).minimizeTime(test.minimizeTime())
+                .jobs(test.jobs()).corpus(test.corpus());
     }
 
     /** A case as an invocation of the test method. The case runs before the method's body. */

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The method's body runs after each case that passed, and is usually empty. The system properties
  * {@code heddle.seed} (a number, or {@code fresh}), {@code heddle.executions}, {@code heddle.time}, {@code
- * heddle.jobs}, {@code heddle.faults} and {@code heddle.latency} replace the annotation's values, for example for a
- * longer search at night.
+ * heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults} and {@code heddle.latency} replace the annotation's
+ * values, for example for a longer search at night.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -41,6 +41,9 @@ public @interface HeddleTest {
 
     /** The time limit, such as {@code 30s} or {@code 5m}; empty for no limit. */
     String time() default "";
+
+    /** The time limit for minimizing a find, such as {@code 30s}; empty for no limit. */
+    String minimizeTime() default "";
 
     /** The number of nodes, unless the scenario has a fixed number. */
     int nodes() default 4;

@@ -67,6 +67,15 @@ class CheckTest {
     }
 
     @Test
+    void reportsAFindWhenTheTimeForMinimizingIsUp() {
+        String message = assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("1ms").check(() -> {
+            var glass = node("glass", n -> new Glass(true, false));
+            return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
+        })).getMessage();
+        assertTrue(message.startsWith("spills violated") && message.contains("(time limit reached)"), message);
+    }
+
+    @Test
     void tellsSeveralScenariosOfAMethodApart() {
         Heddle.settings().executions(20).check(() -> full());
         assertThrows(AssertionError.class,

@@ -43,6 +43,10 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.time")
     private String time;
 
+    /** The time limit for minimizing a find: <code>30s</code>, <code>5m</code> (default: no limit). */
+    @Parameter(property = "heddle.minimizeTime")
+    private String minimizeTime;
+
     /** The seeded bugs to switch on. */
     @Parameter(property = "heddle.bugs")
     private List<String> bugs;
@@ -137,6 +141,7 @@ final class FuzzMojo extends HeddleMojo {
         Long limit = executions == null && time == null ? Long.valueOf(DEFAULT_EXECUTIONS) : executions;
         Options options = new Options("fuzz", scenario)
                 .put("--seed", seedOfAll).put("--executions", limit).put("--time", time)
+                .put("--minimize-time", minimizeTime)
                 .putAll("--bug", bugs).put("--nodes", nodes).put("--network", network).put("--timing", timing)
                 .put("--latency", latency).put("--faults", faults).put("--weights", weights).put("--commands", commands)
                 .put("--max-deliveries", maxDeliveries).put("--virtual-time", virtualTime)

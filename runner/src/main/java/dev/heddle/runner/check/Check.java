@@ -35,9 +35,9 @@ import java.util.function.UnaryOperator;
  * The settings of a check. Each method changes this object and returns it.
  *
  * <p>The system properties {@code heddle.seed} (a number, or {@code fresh}), {@code heddle.executions}, {@code
- * heddle.time}, {@code heddle.jobs}, {@code heddle.faults} and {@code heddle.latency}, or the environment variables
- * {@code HEDDLE_SEED} and so on, replace the values given here, for example for a longer search at night. {@code
- * heddle.schedule} names a single schedule to replay.
+ * heddle.time}, {@code heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults} and {@code heddle.latency}, or
+ * the environment variables {@code HEDDLE_SEED} and so on, replace the values given here, for example for a longer
+ * search at night. {@code heddle.schedule} names a single schedule to replay.
  */
 public final class Check {
     private static final long DEFAULT_EXECUTIONS = 1_000;
@@ -46,6 +46,8 @@ public final class Check {
     private long seed = 1;
     private long executions;
     private String time = "";
+    private long searchNanos = Long.MAX_VALUE;
+    private long minimizeNanos = Long.MAX_VALUE;
     private int nodes = DEFAULT_NODES;
     private NetworkKind network = NetworkKind.FIFO;
     private String timing = "";
@@ -80,11 +82,24 @@ public final class Check {
 
     /** Sets the time limit of the search, such as {@code 30s} or {@code 5m}; empty for no limit. */
     public Check time(String value) {
-        if (!value.isEmpty() && Durations.nanos(value).isEmpty()) {
-            throw new UsageException("invalid time '" + value + "'; " + Durations.FORM);
-        }
+        searchNanos = limit("time", value);
         time = value;
         return this;
+    }
+
+    /**
+     * Sets the time limit for minimizing a find, such as {@code 30s}; empty for no limit, which is the default. At the
+     * limit, the shortest schedule so far is reported.
+     */
+    public Check minimizeTime(String value) {
+        minimizeNanos = limit("minimizeTime", value);
+        return this;
+    }
+
+    /** Parses a time limit into nanoseconds. Returns {@link Long#MAX_VALUE} for an empty text. */
+    private static long limit(String setting, String text) {
+        return text.isEmpty() ? Long.MAX_VALUE : Durations.nanos(text).orElseThrow(
+                () -> new UsageException("invalid " + setting + " '" + text + "'; " + Durations.FORM));
     }
 
     /** Sets the number of nodes, unless the scenario has a fixed number; 4 by default. */
@@ -188,6 +203,7 @@ public final class Check {
                 seed(value.equals("fresh") ? Choices.freshSeed() : number("heddle.seed", value)));
         property.apply("heddle.time").ifPresent(value -> executions(0).time(value));
         property.apply("heddle.executions").ifPresent(value -> executions(number("heddle.executions", value)));
+        property.apply("heddle.minimizeTime").ifPresent(this::minimizeTime);
         property.apply("heddle.jobs").ifPresent(value -> jobs((int) number("heddle.jobs", value)));
         property.apply("heddle.faults").ifPresent(value -> faults(value.split(",")));
         property.apply("heddle.latency").ifPresent(this::latency);
@@ -247,6 +263,10 @@ public final class Check {
         return executions > 0 ? executions : time.isEmpty() ? DEFAULT_EXECUTIONS : Long.MAX_VALUE;
     }
 
+    long minimizeNanos() {
+        return minimizeNanos;
+    }
+
     Path corpus() {
         return corpus;
     }
@@ -284,9 +304,8 @@ public final class Check {
                 Choices.faults(faults, target, header.network()), target.preferences().weights());
         RunOptions run = RunOptions.of(header)
                 .withLimits(Choices.limits(maxDeliveries, Long.MAX_VALUE, target, header.timing()));
-        long nanos = time.isEmpty() ? Long.MAX_VALUE : Durations.nanos(time).orElseThrow();
         return new CampaignOptions(
                 header, Set.copyOf(resolved.invariants()), run, Choices.strategy(strategy, header.timing()), fuzz,
-                executions(), nanos, jobs, false);
+                executions(), searchNanos, jobs, false);
     }
 }

@@ -25,7 +25,7 @@ record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdi
         CampaignOptions options = check.campaign(target);
         RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
         RunFiles files = RunFiles.in(folder(), options.header(), log::note);
-        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, Long.MAX_VALUE, Distribution.NONE);
+        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, check.minimizeNanos(), Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
         CaseResult judged = new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target);
         return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());

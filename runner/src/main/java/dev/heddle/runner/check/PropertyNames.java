@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 public final class PropertyNames {
     private static final String PREFIX = "heddle.";
     /** The known names, including the Maven plugin's {@code schedules}, which looks like a typo. */
-    private static final List<String> NAMES =
-            List.of("seed", "executions", "time", "jobs", "faults", "latency", "schedule", "schedules", "test");
+    private static final List<String> NAMES = List.of(
+            "seed", "executions", "time", "minimizeTime", "jobs", "faults", "latency", "schedule", "schedules", "test");
     /** The scenario-specific settings, which cannot be overridden globally. */
     private static final List<String> FIXED =
             List.of("nodes", "network", "timing", "bugs", "options", "invariants", "strategy", "corpus");
@@ -59,7 +59,7 @@ public final class PropertyNames {
     private static Optional<String> intended(String given) {
         String name = given.startsWith(PREFIX) ? given.substring(PREFIX.length()) : "";
         return Likeness.nearest(name, NAMES)
-                .filter(near -> !name.isEmpty() && !near.equals(name))
+                .filter(near -> !name.isEmpty() && !near.equalsIgnoreCase(name))
                 .map(PREFIX::concat);
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.runner.check;
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.ResolvedTarget;
@@ -40,7 +41,13 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         if (result.exit() == ExitCode.USAGE) {
             throw result.mistakes().get(0);
         }
-        return result.primary().map(find -> failure(find, target)).orElseGet(() -> CaseResult.passed(result.reach()));
+        return result.primary().map(find -> failure(find, target)).orElseGet(() -> success(result));
+    }
+
+    private static CaseResult success(FuzzResult result) {
+        List<String> notes = new ArrayList<>(result.reach());
+        notes.add(0, "no violation in " + Quantity.of(result.campaign().tally().executions(), "execution"));
+        return CaseResult.passed(notes);
     }
 
     private CaseResult failure(SavedFind find, ResolvedTarget target) {
@@ -72,7 +79,8 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         if (find.shortened()) {
             Minimized minimized = find.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + ": from "
-                    + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "");
+                    + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
+                    + (minimized.ending() == Minimized.Ending.TIME ? " (time limit reached)" : "");
         }
         boolean refused = find.minimized() != null && find.minimized().refusal() != null;
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");

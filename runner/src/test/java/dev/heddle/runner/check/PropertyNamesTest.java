@@ -45,10 +45,12 @@ class PropertyNamesTest {
 
     @Test
     void environmentVariablesReplaceSettingsUnlessAPropertyDoes() {
-        Map<String, String> environment = Map.of("HEDDLE_SEED", "7", "HEDDLE_EXECUTIONS", "20");
+        Map<String, String> environment =
+                Map.of("HEDDLE_SEED", "7", "HEDDLE_EXECUTIONS", "20", "HEDDLE_MINIMIZETIME", "2s");
         Check check = new Check().overriddenBy(Map.of("heddle.seed", "8")::get, environment);
         assertEquals(8, check.seed());
         assertEquals(20, check.executions());
+        assertEquals(2_000_000_000, check.minimizeNanos());
     }
 
     @Test
