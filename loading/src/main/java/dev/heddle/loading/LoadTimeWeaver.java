@@ -3,7 +3,9 @@ package dev.heddle.loading;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
+import org.aspectj.apache.bcel.Repository;
 import org.aspectj.apache.bcel.classfile.JavaClass;
+import org.aspectj.apache.bcel.util.ClassLoaderRepository;
 import org.aspectj.bridge.AbortException;
 import org.aspectj.bridge.IMessage;
 import org.aspectj.bridge.IMessageHandler;
@@ -23,6 +25,11 @@ import org.aspectj.weaver.tools.WeavingAdaptor;
  * loading them, and defines classes through {@code Unsafe}, so that new JDKs print a warning.
  */
 final class LoadTimeWeaver extends WeavingAdaptor {
+
+    static {
+        // BCEL's default repository first lists all classes of the JDK, which takes half a second.
+        Repository.setRepository(new ClassLoaderRepository(LoadTimeWeaver.class.getClassLoader()));
+    }
 
     private final Function<String, byte[]> classBytes;
 
