@@ -85,13 +85,13 @@ public final class ClassRewriter implements Opcodes {
         MethodReferences.expand(type, callSites::intercepts);
         Scope scope = classes.scope(type.name);
         boolean perProcess = statics.arePerProcess(type);
+        MethodNode initializer = StaticFields.initializer(type);
         for (MethodNode method : type.methods) {
             if (method.instructions.size() > 0) {
-                rewrite(type, method, method == StaticFields.initializer(type) ? Scope.RUNTIME : scope,
+                rewrite(type, method, method == initializer ? Scope.RUNTIME : scope,
                         reduced.getOrDefault(method.name + method.desc, others));
             }
         }
-        MethodNode initializer = StaticFields.initializer(type);
         if (perProcess) {
             statics.rewrite(type);
         } else if (initializer != null) {
