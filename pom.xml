@@ -81,7 +81,7 @@
     <heddle.test.hangAfter>1s</heddle.test.hangAfter>
     <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Tests run many classes for a
          short time, so the optimizing compiler costs more than it gains, and classes and their code need much room. -->
-    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xmn400m</heddle.test.jvm>
+    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
   </properties>
 
   <dependencyManagement>
