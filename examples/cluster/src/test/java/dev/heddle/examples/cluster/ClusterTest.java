@@ -134,7 +134,8 @@ class ClusterTest {
     }
 
     private static void finds(String violation, ScenarioSupplier scenario) {
-        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.check(scenario));
+        AssertionError found =
+                assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("5s").check(scenario));
         assertTrue(found.getMessage().contains(violation), found.getMessage());
     }
 }
