@@ -81,6 +81,7 @@ class TargetClassesTest {
         deliver(classPath, "hello");
         assertEquals(2, archives().size());
         writeSample(classes, "holla");
+        compile(classes, Map.of("Busy", BUSY));
         deliver(classPath, "holla");
         assertEquals(3, archives().size());
 
@@ -116,6 +117,8 @@ class TargetClassesTest {
         List<Path> classPath = new ArrayList<>(List.of(classes, jar));
         classPath.addAll(TestClassPath.newestAkka());
 
+        Path empty = Files.createDirectories(folder.resolve("empty"));
+        assertFalse(isAdvised(classPath.stream().map(path -> path.equals(classes) ? empty : path).toList()));
         assertFalse(isAdvised(classPath));
         compile(classes, Map.of("Queue", QUEUE.formatted("Thread")));
         assertTrue(isAdvised(classPath));

@@ -107,6 +107,17 @@ final class ClassArchive {
         return classes.get(name);
     }
 
+    boolean has(String name) {
+        return classes.containsKey(name);
+    }
+
+    /** Adds an entry without content, unless it exists. */
+    synchronized void mark(String name) {
+        if (!has(name)) {
+            add(name, Stored.GENERATED, new byte[0]);
+        }
+    }
+
     Stored add(String name, int source, byte[] bytes) {
         Stored stored = new Stored(source, bytes, 0, bytes.length);
         classes.put(name, stored);

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -21,7 +20,8 @@ import org.objectweb.asm.tree.ClassNode;
  * the name of an archive is a checksum of all that the weaver can see: the class path, Heddle, AspectJ and the JDK.
  *
  * <p>Classes from folders, which change often, have a separate archive. Once the weaver of the jars looks up a type in
- * a package that also occurs in a folder, further classes from jars go to that archive too.
+ * a package that also occurs in a folder, further classes from jars go to that archive too. The archive of the jars
+ * lists the packages that were looked up, and is not used with folders that have one of them.
  */
 final class TargetClasses {
 
@@ -35,10 +35,12 @@ final class TargetClasses {
     static final AtomicReference<Runnable> BEFORE_WEAVING = new AtomicReference<>(() -> {});
     /** The name of the archive entry that records that the check of {@link #checkOnce} has passed. */
     private static final String CHECKED = "-checked";
+    /** The prefix of the archive entries that name the packages in which the weaver of the jars has looked. */
+    private static final String SEEN = "-seen ";
 
     private final ClassPath classPath;
     private final Set<String> folderClasses = new HashSet<>();
-    private final Set<String> folderPackages = new TreeSet<>();
+    private final Set<String> folderPackages = new HashSet<>();
     private final ClassArchive ofJars;
     private final ClassArchive ofFolders;
     private final ClassWeaver jarWeaver;
@@ -59,7 +61,9 @@ final class TargetClasses {
                     folderPackages.add(packageOf(resource));
                 });
         String jars = cache == null ? "" : checksumOfJars(aspects);
-        ofJars = ClassArchive.open(CacheFolder.archive(cache, jars));
+        ClassArchive shared = ClassArchive.open(CacheFolder.archive(cache, jars));
+        jarsSeeFolders = folderPackages.stream().anyMatch(name -> shared.has(SEEN + name));
+        ofJars = jarsSeeFolders ? ClassArchive.open(null) : shared;
         ofFolders = ClassArchive.open(CacheFolder.archive(cache, cache == null ? "" : checksumOfAll(jars)));
         jarWeaver = new ClassWeaver(aspects, classBytes.compose(this::seenByJar), name -> scopes.of(seenByJar(name)),
                 (name, original, woven) -> archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven));
@@ -70,16 +74,18 @@ final class TargetClasses {
     private String seenByJar(String name) {
         if (folderPackages.contains(packageOf(name))) {
             jarsSeeFolders = true;
+        } else {
+            archiveOfJar().mark(SEEN + packageOf(name));
         }
         return name;
     }
 
     /** Runs a check of the jars, unless it has passed for the same jars before. */
     void checkOnce(Runnable check) {
-        if (ofJars.find(CHECKED) == null && ofFolders.find(CHECKED) == null) {
+        if (!ofJars.has(CHECKED) && !ofFolders.has(CHECKED)) {
             BEFORE_WEAVING.getAndSet(() -> {}).run();
             check.run();
-            archiveOfJar().add(CHECKED, ClassArchive.Stored.GENERATED, new byte[0]);
+            archiveOfJar().mark(CHECKED);
         }
     }
 
@@ -118,7 +124,7 @@ final class TargetClasses {
         return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
-    /** Returns the checksum of the JDK, Heddle and the jars. For folders, only positions and package names count. */
+    /** Returns the checksum of the JDK, Heddle and the jars. For folders, only the positions count. */
     private String checksumOfJars(Aspects aspects) {
         Checksum sum = new Checksum()
                 .add(Runtime.version().toString()).add(System.getProperty("java.vm.vendor"));
@@ -132,12 +138,11 @@ final class TargetClasses {
                 sum.add(entry);
             }
         }
-        folderPackages.forEach(sum::add);
         return sum.toString();
     }
 
     private String checksumOfAll(String jars) {
-        Checksum sum = new Checksum().add(jars);
+        Checksum sum = new Checksum().add(jars).add(jarsSeeFolders ? "with the jars" : "beside the jars");
         classPath.entries().stream().filter(ClassPathEntry.Folder.class::isInstance).forEach(sum::add);
         return sum.toString();
     }
