@@ -63,7 +63,8 @@ class ClusterTargetTest {
     void namesTheMistakeInTheSettings() throws IOException {
         Path config = folder.resolve("application.conf");
         Files.writeString(config, "akka.cluster.downing-provider-class = com.acme.Missing");
-        CliRun unknown = distribution("fuzz", "cluster", "--config", config.toString(), "--out", folder.toString());
+        CliRun unknown = distribution(
+                "fuzz", "cluster", "--config", config.toString(), "--seed", "1", "--out", folder.toString());
         assertEquals(ExitCode.USAGE, unknown.exit(), unknown.toString());
         assertTrue(unknown.err().contains("com.acme.Missing"), unknown.err());
 
