@@ -45,10 +45,13 @@ public final class PropertyNames {
         properties.forEach(given -> intended(given).ifPresent(near -> {
             throw new UsageException("unknown property -D" + given + "; did you mean -D" + near + "?");
         }));
-        variables.forEach(given -> intended(given.replace('_', '.').toLowerCase(Locale.ROOT)).ifPresent(near -> {
-            throw new UsageException(
-                    "unknown environment variable " + given + "; did you mean " + variable(near) + "?");
-        }));
+        for (String given : variables) {
+            String near = intended(given.replace('_', '.').toLowerCase(Locale.ROOT))
+                    .map(PropertyNames::variable).orElse(given);
+            if (!near.equals(given)) {
+                throw new UsageException("unknown environment variable " + given + "; did you mean " + near + "?");
+            }
+        }
         FIXED.stream().filter(setting -> variables.contains(variable(PREFIX + setting))).findFirst().ifPresent(own -> {
             throw new UsageException("the environment variable " + variable(PREFIX + own)
                     + " has no effect on tests; give " + own + " in the settings of the test");
@@ -59,7 +62,7 @@ public final class PropertyNames {
     private static Optional<String> intended(String given) {
         String name = given.startsWith(PREFIX) ? given.substring(PREFIX.length()) : "";
         return Likeness.nearest(name, NAMES)
-                .filter(near -> !name.isEmpty() && !near.equalsIgnoreCase(name))
+                .filter(near -> !name.isEmpty() && !near.equals(name))
                 .map(PREFIX::concat);
     }
 }

@@ -27,6 +27,8 @@ class PropertyNamesTest {
     void aMisspeltNameIsRefused() {
         assertEquals("unknown property -Dheddle.excutions; did you mean -Dheddle.executions?",
                 refusal(Set.of("java.home", "heddle.excutions"), Set.of()));
+        assertEquals("unknown property -Dheddle.Seed; did you mean -Dheddle.seed?",
+                refusal(Set.of("heddle.Seed"), Set.of()));
         assertEquals("unknown environment variable HEDDLE_SEDE; did you mean HEDDLE_SEED?",
                 refusal(Set.of(), Set.of("HOME", "HEDDLE_SEDE")));
     }
