@@ -77,8 +77,6 @@
     <jackson.version>2.21.2</jackson.version>
     <asm.version>9.9.1</asm.version>
     <archunit.version>1.4.1</archunit.version>
-    <!-- Short, so that the tests of hanging handlers end soon. Large applications need the usual limit. -->
-    <heddle.test.hangAfter>1s</heddle.test.hangAfter>
     <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Tests run many classes for a
          short time, so the optimizing compiler costs more than it gains, and classes and their code need much room. -->
     <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
@@ -169,6 +167,16 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.junit-pioneer</groupId>
+        <artifactId>junit-pioneer</artifactId>
+        <version>2.3.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-analysis</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>junit</groupId>
@@ -340,9 +348,6 @@
           <configuration>
             <argLine>${heddle.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables>
-              <heddle.hangAfter>${heddle.test.hangAfter}</heddle.hangAfter>
-            </systemPropertyVariables>
             <environmentVariables>
               <!-- Akka is woven once for the tests of all modules, and again when the aspects change. -->
               <HEDDLE_CACHE>${maven.multiModuleProjectDirectory}/.heddle/woven</HEDDLE_CACHE>

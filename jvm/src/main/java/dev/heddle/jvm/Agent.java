@@ -25,7 +25,9 @@ public final class Agent {
             SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
 
     private static Instrumentation jvm;
-    private static volatile boolean installed;
+
+    /** Null until the agent is installed. */
+    private static volatile JdkRewriter rewriter;
     /** The reason why the installation has failed, or null. A second attempt would find a half rewritten JDK. */
     private static IllegalStateException failure;
 
@@ -49,7 +51,7 @@ public final class Agent {
      * @throws IllegalStateException if the classes cannot be rewritten; the message tells the user what to do
      */
     public static synchronized void install() {
-        if (!installed && failure == null) {
+        if (rewriter == null && failure == null) {
             try {
                 rewriteJdk();
             } catch (IllegalStateException e) {
@@ -59,6 +61,12 @@ public final class Agent {
         if (failure != null) {
             throw failure;
         }
+        requireAllRewritten();
+    }
+
+    /** Throws an {@link IllegalStateException} if a class of the JDK was loaded, but could not be rewritten. */
+    static void requireAllRewritten() {
+        rewriter.requireAllRewritten();
     }
 
     private static void rewriteJdk() {
@@ -69,14 +77,14 @@ public final class Agent {
                 Map.of("java.lang", heddle), Set.of(), Map.of());
         findFields();
         loadWhatClassLoadingCalls();
-        JdkRewriter.install(jvm, HANDLERS);
+        JdkRewriter installed = JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
         BareHashes.readBy(IdentityHashes::existing);
-        installed = true;
+        rewriter = installed;
     }
 
     static boolean isInstalled() {
-        return installed;
+        return rewriter != null;
     }
 
     /** Checks that ASM knows the classes of Java 17. A user's dependencies may have selected an older version. */

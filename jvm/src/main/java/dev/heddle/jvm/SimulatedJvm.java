@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.world.ExecutionThreads;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
@@ -214,6 +215,18 @@ public final class SimulatedJvm {
     /** Records that several actors, tasks or threads may share memory from now on, so that preemption can matter. */
     public void becomesConcurrent() {
         accesses.becomeConcurrent();
+    }
+
+    /**
+     * Runs the engine's loop as an observer, and then checks that no class of the JDK has escaped control.
+     *
+     * @throws IllegalStateException if a class could not be rewritten, so that the execution has no valid result
+     */
+    public void runEngine(Runnable loop) {
+        runObserving(loop);
+        if (!Thread.currentThread().getName().equals(ExecutionThreads.NAME)) {
+            Agent.requireAllRewritten();
+        }
     }
 
     /** Ends all threads of a node that is down. Their {@code catch} and {@code finally} blocks do not run. */

@@ -72,7 +72,7 @@ public abstract class ScenarioSystem implements TargetSystem {
 
     @Override
     public final void observe(Runnable engine) {
-        jvm.runObserving(engine);
+        jvm.runEngine(engine);
     }
 
     @Override

@@ -47,8 +47,12 @@ final class Code implements Opcodes {
      */
     static byte[] write(ClassNode type, byte[] original) {
         ClassWriter writer = new ClassWriter(reader(original), ClassWriter.COMPUTE_MAXS);
+        // From Java 7 on, ASM takes the size of the stack from the frames, which the JVM drops from classes of the JDK.
+        int version = type.version;
+        type.version = Math.min(version & 0xFFFF, V1_6);
         type.accept(writer);
-        return writer.toByteArray();
+        type.version = version;
+        return ByteBuffer.wrap(writer.toByteArray()).putInt(VERSION_OFFSET, version).array();
     }
 
     private static ClassReader reader(byte[] bytes) {

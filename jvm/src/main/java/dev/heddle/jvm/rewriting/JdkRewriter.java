@@ -46,7 +46,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     private final CallSites callSites;
     /** The classes that declare an intercepted method or field. */
     private final Set<String> owners = new HashSet<>();
-    private volatile Throwable failure;
+    private volatile IllegalStateException failure;
 
     JdkRewriter(Handlers handlers) {
         this.handlers = handlers;
@@ -65,7 +65,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      *
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
-    public static void install(Instrumentation jvm, Handlers handlers) {
+    public static JdkRewriter install(Instrumentation jvm, Handlers handlers) {
         Set<Method> called = new HashSet<>(
                 List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR), handlers.get(Handlers.Fixed.CAUGHT)));
         for (Interception one : handlers.all()) {
@@ -73,9 +73,11 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             called.add(one.guard() == null ? one.handler() : one.guard());
         }
         try {
+            JdkRewriter rewriter = new JdkRewriter(handlers);
             if (Forwarding.connectBridge(called)) {
-                new JdkRewriter(handlers).rewriteLoadedClasses(jvm);
+                rewriter.rewriteLoadedClasses(jvm);
             }
+            return rewriter;
         } catch (ReflectiveOperationException | UnmodifiableClassException e) {
             throw new IllegalStateException("cannot rewrite the classes of this JDK: " + e, e);
         }
@@ -89,17 +91,56 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         // The transformer misses classes that another thread is loading now, and those that it loads itself.
         Set<Class<?>> done = new HashSet<>();
         for (Class<?>[] left = loaded(jvm, done); left.length > 0; left = loaded(jvm, done)) {
-            jvm.retransformClasses(left);
+            for (Class<?> type : left) {
+                link(type);
+            }
+            retransform(jvm, left);
             done.addAll(List.of(left));
         }
-        if (failure != null) {
-            throw new IllegalStateException("cannot rewrite the classes of this JDK: " + failure, failure);
-        }
+        requireAllRewritten();
         for (Interception one : handlers.all()) {
             if (one.required() != null && !callSites.matched().contains(one.required())) {
                 throw lacks(one.required().replace("|", " or "));
             }
         }
+    }
+
+    /**
+     * Links a class without initializing it. If another thread links a class while it is retransformed, the JVM passes
+     * on invalid bytecode and may abort (JDK-8277444).
+     */
+    private static void link(Class<?> type) {
+        type.getConstructors();
+    }
+
+    /** Rewrites loaded classes. If the JVM refuses them, tries each by itself, because its error names no class. */
+    private void retransform(Instrumentation jvm, Class<?>... types) throws UnmodifiableClassException {
+        try {
+            jvm.retransformClasses(types);
+        } catch (LinkageError | UnsupportedOperationException | InternalError refused) {
+            if (types.length == 1) {
+                throw cannotRewrite(types[0].getName(), refused);
+            }
+            for (Class<?> type : types) {
+                retransform(jvm, type);
+            }
+        }
+    }
+
+    /**
+     * Checks that each class which has been loaded so far was rewritten. Otherwise, the class runs uncontrolled.
+     *
+     * @throws IllegalStateException with the name of a class that was not
+     */
+    public void requireAllRewritten() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private static IllegalStateException cannotRewrite(String className, Throwable cause) {
+        return new IllegalStateException("cannot rewrite the class " + className + " of Java " + Runtime.version()
+                + ": " + cause + "; use another JDK, and please report this", cause);
     }
 
     /** Returns the loaded classes that have to be rewritten, except the given ones. */
@@ -129,7 +170,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private boolean isRewritten(ClassLoader loader, String name) {
+    boolean isRewritten(ClassLoader loader, String name) {
         return (loader == null || loader == ClassLoader.getPlatformClassLoader())
                 && (owners.contains(name) || isCaller(name));
     }
@@ -146,7 +187,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             return name != null && isRewritten(loader, name) ? rewrite(bytes) : null;
         } catch (RuntimeException | Error e) {
             // Record the exception, because the JVM ignores the exceptions of a transformer.
-            failure = e;
+            failure = cannotRewrite(name.replace('/', '.'), e);
             return null;
         }
     }

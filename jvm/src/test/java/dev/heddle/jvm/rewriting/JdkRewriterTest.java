@@ -3,6 +3,7 @@ package dev.heddle.jvm.rewriting;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.jvm.Instructions;
 import java.lang.instrument.Instrumentation;
@@ -69,6 +70,15 @@ class JdkRewriterTest {
         assertLacks("java.lang.Math.random", LacksParameter.class);
         assertLacks("java.lang.Math.absent", LacksField.class);
         assertLacks("java.lang.Absent.run", LacksClass.class);
+    }
+
+    @Test
+    void aClassThatCannotBeRewrittenLaterIsNamed() {
+        JdkRewriter rewriter = new JdkRewriter(new Handlers(Instructions.class, List.of(Fits.class)));
+        rewriter.requireAllRewritten();
+        rewriter.transform(null, "java/util/concurrent/Phaser", null, null, new byte[] {1, 2, 3});
+        String message = assertThrows(IllegalStateException.class, rewriter::requireAllRewritten).getMessage();
+        assertTrue(message.startsWith("cannot rewrite the class java.util.concurrent.Phaser of Java "), message);
     }
 
     @Test
