@@ -63,9 +63,18 @@ final class DeadlockDetector {
     private SimulatedThread awaitedBy(SimulatedThread thread) {
         return switch (thread.state) {
             case BLOCKED -> jvm.locks.holder(thread.lock);
-            case WAITING -> thread.lock instanceof Thread joined ? SimulatedThread.on(joined) : null;
+            case WAITING -> joins(thread) ? SimulatedThread.on((Thread) thread.lock) : null;
             default -> SimulatedThread.on(ownerOf(thread.blocker));
         };
+    }
+
+    /**
+     * Returns true if a waiting thread joins another thread. Any other wait on a thread's monitor may end by a
+     * notification, and a thread that joins itself only keeps its process alive.
+     */
+    private static boolean joins(SimulatedThread thread) {
+        return thread.lock instanceof Thread && thread.lock != thread.carrier.thread
+                && Frames.isJoining(thread.carrier.thread);
     }
 
     /** Called when a pool may have become stuck. */

@@ -32,6 +32,12 @@ final class Frames {
                 .toList();
     }
 
+    /** Returns true if a thread is within {@link Thread#join}. */
+    static boolean isJoining(Thread thread) {
+        return Stream.of(thread.getStackTrace()).anyMatch(
+                frame -> frame.getClassName().equals(Thread.class.getName()) && frame.getMethodName().equals("join"));
+    }
+
     /** Returns true if the calling thread has told its fork-join pool that it is going to wait. */
     static boolean isManaged() {
         return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames

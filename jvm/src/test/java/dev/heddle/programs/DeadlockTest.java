@@ -114,4 +114,39 @@ class DeadlockTest {
             }
         }));
     }
+
+    @Test
+    void aWaitOnTheMonitorOfAThreadIsNoJoin() {
+        assertEquals("woken\nwoken", report(() -> {
+            Thread[] threads = new Thread[2];
+            for (int i = 0; i < threads.length; i++) {
+                int other = 1 - i;
+                threads[i] = start("t" + i, () -> {
+                    Thread.sleep(1);
+                    synchronized (threads[other]) {
+                        threads[other].wait();
+                    }
+                    note("woken");
+                });
+            }
+            Thread.sleep(1_000);
+            for (Thread thread : threads) {
+                synchronized (thread) {
+                    thread.notifyAll();
+                }
+            }
+        }).replaceAll("n1\\S* ", ""));
+    }
+
+    @Test
+    void aThreadMayWaitOnItselfOrJoinItself() {
+        assertEquals("", report(() -> {
+            start("waits", () -> {
+                synchronized (Thread.currentThread()) {
+                    Thread.currentThread().wait();
+                }
+            });
+            start("joins", () -> Thread.currentThread().join());
+        }));
+    }
 }
