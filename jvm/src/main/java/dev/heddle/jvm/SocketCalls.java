@@ -99,7 +99,7 @@ public final class SocketCalls {
         @Override
         public void unknown(InetSocketAddress address) {
             process.expectPeer("connected to " + address.getHostString() + ":" + address.getPort()
-                    + ", where no node and no simulated service listens", () -> network().wasBound(address.getPort()));
+                    + ", where no node and no simulated service listens", () -> !network().mayBeReal(address));
         }
 
         @Override

@@ -14,7 +14,7 @@ public interface SocketOwner {
 
     WaitQueue newWaitQueue();
 
-    /** Called when the process connects to a port that no node and no service has bound in this execution. */
+    /** Called when the process connects to an address that {@linkplain TcpNetwork#mayBeReal may be real}. */
     void unknown(InetSocketAddress address);
 
     /** Reports an action that is not simulated, such as "opened a pipe", and returns the error to throw. */

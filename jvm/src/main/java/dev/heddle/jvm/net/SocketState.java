@@ -86,7 +86,7 @@ final class SocketState {
     }
 
     void connect(InetSocketAddress address) {
-        if (!host.network().wasBound(address.getPort())) {
+        if (host.network().mayBeReal(address)) {
             host.unknown(address);
         }
         attach(host.network().connect(host.node(), bound, address));
@@ -95,9 +95,9 @@ final class SocketState {
     /** Throws unless the other end has accepted the connection. */
     void requireEstablished() throws ConnectException {
         if (!connection.isEstablished()) {
-            throw new ConnectException(host.network().wasBound(connection.remote.getPort())
-                    ? "Connection refused"
-                    : "Connection refused: no simulated node or service listens at " + connection.remote);
+            throw new ConnectException(host.network().mayBeReal(connection.remote)
+                    ? "Connection refused: no simulated node or service listens at " + connection.remote
+                    : "Connection refused");
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -142,6 +143,18 @@ public final class TcpNetwork {
         return usedPorts.contains(portNumber);
     }
 
+    /**
+     * Returns true if an address may stand for a real server: it is not the address of a node, and no node or service
+     * has bound its port in this execution. All ports of a node are simulated, whether they are open or closed.
+     */
+    public boolean mayBeReal(InetSocketAddress address) {
+        return nodeAt(address.getAddress()).isEmpty() && !wasBound(address.getPort());
+    }
+
+    private Optional<Node> nodeAt(InetAddress address) {
+        return nodes.stream().filter(node -> addressOf(node).equals(address)).findFirst();
+    }
+
     /** Returns the ports on which a node listens, in ascending order. */
     public List<Integer> portsOf(Node node) {
         return listeners.stream().filter(listener -> listener.node() == node)
@@ -164,8 +177,7 @@ public final class TcpNetwork {
         Listener known = on(to.getPort())
                 .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard())
                 .min(Comparator.comparing(listener -> listener.node() != from)).orElse(null);
-        Node node = nodes.stream().filter(one -> addressOf(one).equals(to.getAddress())).findFirst()
-                .orElse(known == null ? null : known.node());
+        Node node = nodeAt(to.getAddress()).orElse(known == null ? null : known.node());
         InetSocketAddress local = new InetSocketAddress(loopback ? InetAddress.getLoopbackAddress() : addressOf(from),
                 bound == null ? freePort() : bound.getPort());
         return open(new Connection(port, from, node, new Connection.Addresses(local, to)),
