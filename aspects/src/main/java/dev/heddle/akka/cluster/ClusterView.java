@@ -19,6 +19,7 @@ public final class ClusterView implements NodeView {
 
     private final MemberList members;
     private final List<String> runs;
+    private final String dataCenter;
     private final Supplier<List<Object>> actors;
     private final DowningDecision downing;
     private final boolean impaired;
@@ -27,9 +28,10 @@ public final class ClusterView implements NodeView {
      * The actors that a node runs.
      *
      * @param unique the names of the singletons and entities
+     * @param dataCenter the cluster and the data center, within which each of these names runs only once
      * @param states returns the states of all actors
      */
-    public record Running(List<String> unique, Supplier<List<Object>> states) {}
+    public record Running(List<String> unique, String dataCenter, Supplier<List<Object>> states) {}
 
     /** @param downing the last decision of the node's split-brain resolver, or null */
     public ClusterView(MemberList members, Running running, DowningDecision downing, boolean impaired) {
@@ -37,6 +39,7 @@ public final class ClusterView implements NodeView {
         this.downing = downing;
         this.impaired = impaired;
         runs = running.unique();
+        dataCenter = running.dataCenter();
         actors = running.states();
     }
 
@@ -47,6 +50,11 @@ public final class ClusterView implements NodeView {
     /** Returns true if the node is shutting down, or has been so slow that the resolver may remove it. */
     boolean isImpaired() {
         return impaired;
+    }
+
+    /** Returns the names of the node's cluster and data center. */
+    public String dataCenter() {
+        return dataCenter;
     }
 
     List<String> runs() {

@@ -36,6 +36,11 @@ public final class MemberList {
         return new MemberList(Cluster.get(system).state(), names);
     }
 
+    /** Returns the names of an actor system and of its data center, as in {@code shop/default}. */
+    public static String dataCenter(ActorSystem system) {
+        return system.name() + "/" + Cluster.get(system).selfDataCenter();
+    }
+
     /** Returns true once an actor system has left its cluster. */
     public static boolean hasLeft(ActorSystem system) {
         return Cluster.get(system).isTerminated();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that no two nodes run the same singleton or entity at the same time.
+ * Checks that no two nodes of a data center run the same singleton or entity at the same time.
  *
  * @param prefix the beginning of the names that are compared
  */
@@ -30,14 +30,15 @@ public record OneAtATime(String id, String prefix) implements Invariant {
             ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
             List<String> runs = view == null ? List.of() : view.runs();
             // Only a node that has started an instance can have created a duplicate.
-            return runs.equals(checked.put(acted, runs)) ? null : duplicate(cluster, acted, runs);
+            return runs.equals(checked.put(acted, runs)) || view == null ? null : duplicate(cluster, acted, view);
         };
     }
 
-    private Violation duplicate(Cluster cluster, int acted, List<String> runs) {
+    private Violation duplicate(Cluster cluster, int acted, ClusterView first) {
         for (int other = 0; other < cluster.size(); other++) {
             ClusterView second = other == acted ? null : (ClusterView) cluster.view(other);
-            String shared = second == null ? null : shared(runs, second.runs());
+            boolean together = second != null && second.dataCenter().equals(first.dataCenter());
+            String shared = together ? shared(first.runs(), second.runs()) : null;
             if (shared != null) {
                 List<String> nodes = List.of(cluster.name(other), cluster.name(acted));
                 return new Violation(id, nodes, "", String.join(" and ", nodes) + " both run the " + shared);

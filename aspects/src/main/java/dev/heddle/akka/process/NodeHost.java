@@ -41,6 +41,7 @@ final class NodeHost extends ActorHost
     private static final String SHARD = "akka.cluster.sharding.Shard";
     private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
     private static final String REPLICATOR = "akka.cluster.ddata.Replicator";
+    private static final String WRAPPERS = "akka.pattern.";
     private static final String USER = "/user/";
     private static final String SYSTEM = "/system/";
     private static final String TEMP = "/temp/";
@@ -207,8 +208,11 @@ final class NodeHost extends ActorHost
         String name = nameOf(name(), systems.prefix(cell.system().name()), path);
         ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, name), application);
         // Only the replicator directly below /system has the application's data. The others belong to sharding.
-        if (application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length()) {
-            actors.add(new Running(actor, application ? unique : ""));
+        boolean showsState = application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length();
+        // Sharding has singletons and children of its own, but the application's may be wrapped in Akka's actors.
+        boolean own = application || path.startsWith(USER) || parentType.equals(SHARD) && type.startsWith(WRAPPERS);
+        if (showsState || own && !unique.isEmpty()) {
+            actors.add(new Running(actor, own ? unique : ""));
         }
         return actor;
     }
@@ -272,8 +276,13 @@ final class NodeHost extends ActorHost
         }
         boolean impaired = machine.node.wasSlow() || systems.clustered() != null
                 && CoordinatedShutdown.get(systems.clustered()).getShutdownReason().isPresent();
-        return new ClusterView(members(), new ClusterView.Running(unique,
+        return new ClusterView(members(), new ClusterView.Running(unique, dataCenter(),
                 () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, impaired);
+    }
+
+    /** Returns the names of the node's cluster and of its data center, or an empty text. */
+    private String dataCenter() {
+        return systems.clustered() == null ? "" : MemberList.dataCenter(systems.clustered());
     }
 
     private static Object stateOf(Running running) {
