@@ -221,7 +221,7 @@
                 </copy>
                 <copy todir="${translated}/test" encoding="UTF-8" preservelastmodified="true">
                   <fileset dir="${project.basedir}/../aspects/src/test/java"
-                      includes="dev/heddle/scenarios/**" excludes="**/Modules.java **/Networked.java **/Persisting.java"/>
+                      includes="dev/heddle/scenarios/**" excludes="**/Modules.java **/Networked.java **/Persisting.java **/Promises.java"/>
                   <filterchain refid="pekko"/>
                 </copy>
               </target>

@@ -14,7 +14,6 @@
   <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
 
   <properties>
-    <heddle.test.hangAfter>10s</heddle.test.hangAfter>
     <pekko.version>1.1.5</pekko.version>
   </properties>
 

@@ -13,7 +13,6 @@
   <name>Heddle: example known bugs</name>
 
   <properties>
-    <heddle.test.hangAfter>10s</heddle.test.hangAfter>
     <oldest.akka.version>2.6.0</oldest.akka.version>
     <middle.akka.version>2.6.14</middle.akka.version>
   </properties>

@@ -14,7 +14,6 @@
   <!-- Never bundled, because OpenDaylight is under the Eclipse Public License. Tested like a user's project. -->
 
   <properties>
-    <heddle.test.hangAfter>10s</heddle.test.hangAfter>
     <opendaylight.version>9.0.4</opendaylight.version>
   </properties>
 

@@ -3,6 +3,7 @@ package dev.heddle.akka;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.internal.Hooks;
+import dev.heddle.akka.persistence.PluginSettings;
 import dev.heddle.akka.process.ProcessSystem;
 import dev.heddle.akka.scenario.DefinedScenario;
 import dev.heddle.akka.shared.SharedSystem;
@@ -84,9 +85,9 @@ final class AkkaTarget implements Target {
         boolean shared = definition.application() == null;
         Config own = ConfigFactory
                 .parseString(QUIET + (shared ? ONE_SYSTEM : definition.runsMain() ? PROCESSES : PROCESSES + CLUSTER))
-                .withFallback(ConfigFactory.parseString(definition.config()));
-        defined = new DefinedScenario(
-                definition, shared ? own.withFallback(ConfigFactory.load(loader)).resolve() : own, loader, statics);
+                .withFallback(definition.config());
+        Config config = shared ? PluginSettings.completed(own.withFallback(ConfigFactory.load(loader)).resolve()) : own;
+        defined = new DefinedScenario(definition, config, loader, statics);
     }
 
     @Override

@@ -19,10 +19,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The invariant of {@link Scenario#staysAvailable}. */
-record Availability(Definition scenario, Duration limit) implements Invariant {
+/**
+ * The invariant of {@link Scenario#staysAvailable}.
+ *
+ * @param serves accepts the answers that count
+ */
+record Availability(Definition scenario, Duration limit, Predicate<ClientEvent.Answered> serves) implements Invariant {
 
     @Override
     public String id() {
@@ -34,6 +39,11 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
         return new Waits();
     }
 
+    @Override
+    public String needs() {
+        return "a singleton that has started, or a command in an execution with a complete fair end";
+    }
+
     private final class Waits implements FairEndMonitor {
 
         /** The first command with each text. It is removed once a repetition in the fair end has been answered. */
@@ -42,6 +52,10 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
         private final Map<Integer, String> repetitions = new HashMap<>();
         /** The time at which each singleton was last seen running. */
         private final Map<String, Long> singletons = new TreeMap<>();
+        /** The last answer that did not count, by the text of the repeated command. */
+        private final Map<String, String> errors = new HashMap<>();
+
+        private boolean confirmed;
         private long calmSinceNanos;
         private long checkedNanos;
         private boolean repeating;
@@ -83,8 +97,8 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
         private Collection<ClientEvent> unconfirmed(Cluster cluster) {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
-                if (event instanceof ClientEvent.Answered) {
-                    unconfirmed.remove(repetitions.get(event.operation()));
+                if (event instanceof ClientEvent.Answered answer) {
+                    answered(repetitions.get(answer.operation()), answer);
                 } else if (repeating) {
                     repetitions.put(event.operation(), event.text());
                 } else if (!event.client().equals(Workload.PROBER)) {
@@ -92,6 +106,21 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
                 }
             }
             return unconfirmed.values();
+        }
+
+        /** @param command the text of a repetition, or null if the answer belongs to another command */
+        private void answered(String command, ClientEvent.Answered answer) {
+            if (command != null && serves.test(answer)) {
+                unconfirmed.remove(command);
+                confirmed = true;
+            } else if (command != null) {
+                errors.put(command, answer.text());
+            }
+        }
+
+        @Override
+        public boolean judged() {
+            return confirmed || !singletons.isEmpty();
         }
 
         @Override
@@ -112,7 +141,10 @@ record Availability(Definition scenario, Duration limit) implements Invariant {
         public Violation unmet(Cluster cluster) {
             return unconfirmed(cluster).stream().filter(command -> repetitions.containsValue(command.text()))
                     .findFirst()
-                    .map(command -> Violation.of(id(), List.of(), "no node answers " + command.text() + " in the end"))
+                    .map(command -> Violation.of(id(), List.of(), errors.containsKey(command.text())
+                            ? "no node serves " + command.text() + " in the end; the last answer is "
+                                    + errors.get(command.text())
+                            : "no node answers " + command.text() + " in the end"))
                     .orElse(null);
         }
     }

@@ -15,6 +15,7 @@ final class ClientCommands {
 
     /** Adds a kind of command that clients send to the nodes in {@code to}. */
     void add(List<String> nodes, List<? extends NodeSpec<?, ?>> to, BiFunction<Draws, Client, ?> message) {
+        requireOneSource(commands == null);
         for (NodeSpec<?, ?> node : to) {
             if (!nodes.contains(node.name)) {
                 throw new IllegalArgumentException("clients send commands to '" + node.name
@@ -28,11 +29,23 @@ final class ClientCommands {
 
     /** Sets a custom {@link Commands} implementation. */
     void own(Commands value) {
+        requireOneSource(commands == null && sources.isEmpty() && probe == null);
         commands = value;
+    }
+
+    private static void requireOneSource(boolean alone) {
+        if (!alone) {
+            throw new IllegalArgumentException("commands(…) must be the only source of commands; call it once, and"
+                    + " remove clientsSend, clientsAsk and answersAgain");
+        }
     }
 
     /** Sets a command that a healthy system answers. */
     void probe(BiFunction<Draws, Client, ?> command) {
+        requireOneSource(commands == null);
+        if (probe != null) {
+            throw new IllegalArgumentException("answersAgain is called twice; a scenario can have only one probe");
+        }
         probe = command;
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.api;
 
 import akka.actor.AddressFromURIString;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
@@ -59,10 +60,15 @@ public final class Definition {
     Limits limits = Limits.DEFAULT;
     Predicate<States> ready;
     Duration settles = Duration.ZERO;
-    double settleShare = Preferences.DEFAULT.settleShare();
+
+    /** The share of executions with a fair end, or null if the scenario has not chosen it. */
+    Double settleShare;
+
     Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
     Function<Object, String> messageText;
-    String config = "";
+
+    /** The texts in HOCON, of which each overrides those before it. */
+    final List<String> configs = new ArrayList<>();
     private final List<String> names;
     private String systemName;
 
@@ -173,16 +179,24 @@ public final class Definition {
     }
 
     public Preferences preferences() {
-        return new Preferences(timing, maxCommands, weights, maxClockSkew, settleShare, limits,
+        return new Preferences(timing, maxCommands, weights, maxClockSkew, settleShare(), limits,
                 application == null ? Preferences.DEFAULT.reaction() : CLUSTER_REACTION);
+    }
+
+    /** Returns the share of executions with a fair end. By default all have one if a property has a deadline. */
+    private double settleShare() {
+        boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
+        return settleShare != null ? settleShare : live ? 1 : Preferences.DEFAULT.settleShare();
     }
 
     public Function<Object, List<Object>> corruptions() {
         return corruptions;
     }
 
-    public String config() {
-        return config;
+    /** Returns the scenario's own settings, which are not resolved yet. */
+    public Config config() {
+        return configs.stream().map(ConfigFactory::parseString)
+                .reduce(ConfigFactory.empty(), (earlier, later) -> later.withFallback(earlier));
     }
 
     /** Returns the start-up code of a cluster's nodes, or null if the nodes are actors of one system. */
@@ -233,7 +247,7 @@ public final class Definition {
     /** Returns the name for the actor systems of a cluster, which must be the name in the addresses of seed nodes. */
     String systemName() {
         if (systemName == null) {
-            List<String> seeds = ConfigFactory.parseString(config).withFallback(ConfigFactory.load()).resolve()
+            List<String> seeds = config().withFallback(ConfigFactory.load()).resolve()
                     .getConfig("akka").getStringList("cluster.seed-nodes");
             systemName = seeds.isEmpty() ? "cluster" : AddressFromURIString.parse(seeds.get(0)).system();
         }

@@ -1,7 +1,6 @@
 package dev.heddle.api;
 
 import akka.actor.ActorRef;
-import akka.actor.Nobody$;
 import dev.heddle.akka.command.CommandText;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.ObjectText;
@@ -15,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+
+import akka.actor.Nobody$;
 
 /**
  * Commands that a scenario creates as objects. The text of a command for a child actor begins with the child's path, as
@@ -138,8 +139,9 @@ final class DrawnCommands implements Commands {
      */
     String route(Object message, String preferred) {
         Set<CommandSource> known = sourcesOf(write(message));
-        List<String> paths = commands.stream().filter(known::contains).map(CommandSource::receiver).toList();
-        return write(paths.isEmpty() || paths.contains(preferred) ? preferred : paths.get(0), message);
+        List<String> paths = commands.stream().filter(source -> known.isEmpty() || known.contains(source))
+                .map(CommandSource::receiver).toList();
+        return write(paths.contains(preferred) ? preferred : paths.get(0), message);
     }
 
     /** Returns the sources that make commands like this one. */

@@ -264,10 +264,11 @@ public final class Scenario extends ScenarioProperties {
     /**
      * Holds back commands and faults until a condition is true for the first time, such as the election of a leader.
      * The limits of an execution count from that moment. An execution ends if the condition is still false after ten
-     * minutes of virtual time.
+     * minutes of virtual time. The conditions of several calls must hold at the same time.
      */
     public Scenario readyWhen(Predicate<States> condition) {
-        definition.ready = Objects.requireNonNull(condition, "readyWhen");
+        Objects.requireNonNull(condition, "readyWhen");
+        definition.ready = definition.ready == null ? condition : definition.ready.and(condition);
         return this;
     }
 
@@ -284,7 +285,7 @@ public final class Scenario extends ScenarioProperties {
     }
 
     /**
-     * Sets the faults that the system must tolerate; none by default.
+     * Adds faults that the system must tolerate; there are none by default.
      *
      * @param kinds names that {@code heddle list} shows, such as {@code crash}, {@code partition} or {@code drop}
      */
@@ -292,9 +293,9 @@ public final class Scenario extends ScenarioProperties {
         return tolerates(Faults.named(List.of(kinds)));
     }
 
-    /** Sets the faults that the system must tolerate; none by default. */
+    /** Adds faults that the system must tolerate; there are none by default. */
     public Scenario tolerates(Set<FaultKind> kinds) {
-        definition.tolerates = Set.copyOf(kinds);
+        definition.tolerates = Faults.with(definition.tolerates, kinds.toArray(FaultKind[]::new));
         return this;
     }
 
@@ -342,15 +343,18 @@ public final class Scenario extends ScenarioProperties {
         return this;
     }
 
-    /** Sets the time to recover, and the share of executions that have a fair end (above 0, at most 1). */
+    /**
+     * Sets the time to recover, and the share of executions that have a fair end (above 0, at most 1). Properties with
+     * a deadline are checked only in these executions.
+     */
     public Scenario settles(Duration within, double share) {
         definition.settleShare = share;
         return settles(within);
     }
 
-    /** Sets Akka's configuration in HOCON, which overrides {@code application.conf}. */
+    /** Adds settings of Akka in HOCON. They override {@code application.conf} and the settings of earlier calls. */
     public Scenario config(String hocon) {
-        definition.config = Objects.requireNonNull(hocon, "hocon");
+        definition.configs.add(Objects.requireNonNull(hocon, "hocon"));
         return this;
     }
 

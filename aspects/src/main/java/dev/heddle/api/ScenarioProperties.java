@@ -1,5 +1,6 @@
 package dev.heddle.api;
 
+import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.invariants.GeneralInvariants;
@@ -78,10 +79,9 @@ public abstract sealed class ScenarioProperties permits Scenario {
         return property(liveness(within, GeneralInvariants.eventually(id, monitor)));
     }
 
-    /** Returns the property with its deadline, and gives every execution a fair end in which it can be checked. */
+    /** Returns the property with its deadline, for which executions get a fair end. */
     private Invariant liveness(Duration within, Invariant property) {
         Definition.checkFairEnd("within", within);
-        definition.settleShare = 1;
         return GeneralInvariants.within(within, property);
     }
 
@@ -108,10 +108,12 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * Adds the invariant {@code no-progress}: every command of a client is answered. It is checked in executions
      * without faults, which then all have a fair end (see {@link Scenario#settles}).
      *
+     * <p>An error counts as an answer. But if all answers are errors, the search reports that it has checked nothing.
+     *
      * @param within the virtual time that the last answer may take
      */
     public Scenario answersEachCommand(Duration within) {
-        return check(liveness(within, GeneralInvariants.noProgress(answer -> true)));
+        return check(liveness(within, GeneralInvariants.eachCommandAnswered()));
     }
 
     /**
@@ -128,14 +130,31 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * clients. After all faults have ended, each distinct command of the execution is sent again, and must be answered.
      * So every command must have an answer, and must be harmless to repeat.
      *
+     * <p>An error is no answer: an HTTP status from 500 on, a {@code Status.Failure}, an exception, or a
+     * {@code StatusReply} with an exception.
+     *
      * @param within the virtual time that the cluster needs to recover from a fault, and that an answer may take
      */
     public Scenario staysAvailable(Duration within) {
-        return property(liveness(within.multipliedBy(2), new Availability(definition, within)));
+        return available(within, answer -> !answer.error());
     }
 
     /**
-     * Adds the invariant {@code no-progress}: after all faults have ended, a command is answered.
+     * Like {@link #staysAvailable(Duration)}, with your own choice of the answers that count.
+     *
+     * @param serves gets an answer, such as an {@link HttpAnswer}, and returns true if the command was served
+     */
+    public Scenario staysAvailable(Duration within, Predicate<Object> serves) {
+        return available(within, answer -> serves.test(definition.commands.answer(answer.text())));
+    }
+
+    private Scenario available(Duration within, Predicate<ClientEvent.Answered> serves) {
+        return property(liveness(within.multipliedBy(2), new Availability(definition, within, serves)));
+    }
+
+    /**
+     * Adds the invariant {@code no-progress}: after all faults have ended, a command is answered, and not with an
+     * error (see {@link #staysAvailable(Duration)}).
      *
      * @param within the virtual time that the system needs to recover and to answer
      * @param command makes a command that a healthy system answers
@@ -150,7 +169,7 @@ public abstract sealed class ScenarioProperties permits Scenario {
      */
     public Scenario answersAgain(Duration within, BiFunction<Draws, Client, ?> command) {
         definition.commands.probe(command);
-        return answersEachCommand(within);
+        return check(liveness(within, GeneralInvariants.noProgress(answer -> true)));
     }
 
     /**

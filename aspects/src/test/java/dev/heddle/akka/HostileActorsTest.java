@@ -2,6 +2,7 @@ package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Hostile actors and scenarios, each with its exit code (see {@link Verdict}) and the beginning of the report. */
+@SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
 class HostileActorsTest {
     private static final int NAME_WIDTH = 46;
     private static final int WIDTH = 108;

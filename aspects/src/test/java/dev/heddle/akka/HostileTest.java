@@ -2,6 +2,7 @@ package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /**
  * Tests the exit code for each kind of misbehavior in each actor callback and scenario hook.
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * <p>The codes are defined in docs/cli.md: 10 for a reproducible violation, 2 for an error in the scenario, 13 for
  * uncontrolled behavior, and 0 if nothing was found.
  */
+@SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
 class HostileTest {
     private static final int PLACE_WIDTH = 22;
 

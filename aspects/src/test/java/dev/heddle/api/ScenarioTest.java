@@ -3,9 +3,11 @@ package dev.heddle.api;
 import static dev.heddle.api.Scenario.node;
 import static dev.heddle.api.Scenario.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import akka.actor.ActorRef;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.random.Rng;
 import java.time.Duration;
 import java.util.List;
@@ -45,5 +47,32 @@ class ScenarioTest {
         }));
         ModelSpec<Integer> sum = new ModelSpec<>(scenario, 0, (state, command, answer) -> state + (int) command);
         assertEquals(5, sum.step(2, "3", null));
+    }
+
+    private static Scenario empty() {
+        return Scenario.of(Scenario.node("n", n -> null));
+    }
+
+    @Test
+    void theOrderOfCallsDoesNotChangeTheShareOfFairEnds() {
+        Duration time = Duration.ofSeconds(1);
+        for (Scenario scenario : List.of(empty().eventually("p", time, states -> true).settles(time, 0.25),
+                empty().settles(time, 0.25).eventually("p", time, states -> true))) {
+            assertEquals(0.25, Definition.of(scenario).preferences().settleShare());
+        }
+    }
+
+    @Test
+    void aSecondCallAddsFaultsAndSettings() {
+        Definition both = Definition.of(empty().tolerates("crash").tolerates("pause")
+                .config("a = 1, b = 1").config("{ b = 2 }"));
+        assertEquals(List.of("crash", "pause"), Faults.ids(both.tolerates()));
+        assertEquals(List.of(1, 2), List.of(both.config().getInt("a"), both.config().getInt("b")));
+    }
+
+    @Test
+    void aSecondProbeIsRefused() {
+        Scenario probed = empty().answersAgain(Duration.ofSeconds(1), rng -> "get");
+        assertThrows(IllegalArgumentException.class, () -> probed.answersAgain(Duration.ofSeconds(1), rng -> "put"));
     }
 }

@@ -44,7 +44,8 @@ public final class Hostile {
                 .messageText(place.equals("messageText") ? this::text : null)
                 .commands(new Hooks())
                 .check(new Watching())
-                .settles(Duration.ofSeconds(1), 1);
+                // A loop counts as endless after a minute, which has to pass wherever the fair end begins.
+                .settles(Duration.ofSeconds(action == Misbehavior.LOOP ? 70 : 1), 1);
     }
 
     private void at(String here) {
@@ -316,7 +317,7 @@ public final class Hostile {
                 @Override
                 public boolean awaits(dev.heddle.harness.invariant.Cluster cluster) {
                     at("awaits");
-                    return place.equals("probe");
+                    return place.equals("probe") || action == Misbehavior.LOOP;
                 }
 
                 @Override

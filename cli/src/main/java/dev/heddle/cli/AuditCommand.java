@@ -59,7 +59,9 @@ final class AuditCommand extends Subcommand {
         UsageException.requirePositive("--executions", executions);
         Schedule schedule = configuration.schedule(subject, environment().catalog().names());
         Header asked = search.checks()
-                .in(schedule == null ? configuration.header(subject, search.seed()) : schedule.header());
+                .in(schedule == null
+                        ? configuration.header(subject, search.seed(environment().seed()))
+                        : schedule.header());
         if (schedule == null) {
             output().seed(asked.seed(), search.seedGiven());
         }

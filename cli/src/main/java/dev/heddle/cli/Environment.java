@@ -28,6 +28,7 @@ import java.util.List;
  * The environment of the commands, which tests can replace.
  *
  * @param freshJvm starts this program in another process
+ * @param seed the seed of a search for which the user gives none
  */
 record Environment(
         InputStream in,
@@ -36,12 +37,13 @@ record Environment(
         Catalog catalog,
         FreshJvm freshJvm,
         Interrupts interrupts,
-        StatusDisplay status) {
+        StatusDisplay status,
+        long seed) {
     /** Creates an environment without a terminal. */
     Environment(
             InputStream in, PrintStream out, PrintStream err, Catalog catalog, FreshJvm freshJvm,
-            Interrupts interrupts) {
-        this(in, out, err, catalog, freshJvm, interrupts, StatusDisplay.hidden());
+            Interrupts interrupts, long seed) {
+        this(in, out, err, catalog, freshJvm, interrupts, StatusDisplay.hidden(), seed);
     }
 
     /** Returns this environment with a status line on its terminal. */
@@ -50,13 +52,13 @@ record Environment(
         shown.keepDrawing();
         Charset charset = System.console().charset();
         return new Environment(in, shown.sharedWith(out, charset), shown.sharedWith(err, charset), catalog, freshJvm,
-                interrupts, shown);
+                interrupts, shown, seed);
     }
 
     /** Returns this environment with a status in its standard error, which begins after a delay. */
     Environment loggingStatus(Duration delay) {
         StatusDisplay logged = new StatusLog(line -> err.println(Launch.PROGRESS + line), delay, StatusLog.INTERVAL);
-        return new Environment(in, out, err, catalog, freshJvm, interrupts, logged);
+        return new Environment(in, out, err, catalog, freshJvm, interrupts, logged, seed);
     }
 
     /** Finds and configures a target. */

@@ -29,13 +29,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code heddle fuzz}: searches for violations in random executions. */
-@Command(name = "fuzz", description = "Search for violations in random executions; save, verify and minimize them.")
+@Command(name = "fuzz", description = "Search for violations in random executions; save, replay and minimize them.")
 final class FuzzCommand extends Subcommand {
     @Parameters(paramLabel = "TARGET", description = "A bundled target, or with --classpath a scenario's class name.")
     private String target;
@@ -106,7 +107,7 @@ final class FuzzCommand extends Subcommand {
     }
 
     private int run(Distribution processes) {
-        Header header = search.checks().in(configuration.header(target, search.seed()));
+        Header header = search.checks().in(configuration.header(target, search.seed(environment().seed())));
         output().seed(header.seed(), search.seedGiven());
         try (ResolvedTarget resolved = environment().open(header, configuration)) {
             CampaignOptions options = options(resolved);
@@ -134,9 +135,11 @@ final class FuzzCommand extends Subcommand {
         return !noMinimize && !distribution.isPart();
     }
 
-    private List<String> accepted() {
+    private Set<String> accepted() {
         try {
-            return accept == null ? List.of() : Files.readAllLines(accept).stream().map(String::strip).toList();
+            return accept == null
+                    ? Set.of()
+                    : Files.readAllLines(accept).stream().map(String::strip).collect(Collectors.toSet());
         } catch (IOException e) {
             throw new UsageException("--accept: cannot read " + accept + ": " + FileErrors.words(e), e);
         }

@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.Choices;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
@@ -26,7 +27,7 @@ public final class Main {
         Logging.configure(Arrays.asList(arguments).contains("--debug"));
         Environment environment = new Environment(
                 System.in, System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
-                new Interrupts());
+                new Interrupts(), Choices.freshSeed());
         if (!Arrays.asList(arguments).contains("--quiet")) {
             environment = withStatus(environment, Arrays.asList(arguments).contains("--json"));
         }

@@ -18,6 +18,7 @@ import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.SuiteReports;
 import dev.heddle.runner.suite.SuiteRun;
+import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestDiscovery;
 import dev.heddle.runner.suite.TestVerdict;
 import java.io.IOException;
@@ -97,8 +98,8 @@ final class TestCommand extends Subcommand {
             output().result(JsonParts.result(ExitCode.OK, "there are no tests").put("tests", List.of()));
             return ExitCode.OK;
         }
-        SuiteOptions options =
-                new SuiteOptions(paths, seed, schedule == null ? executions : 0, kept, out, this::replayCommand);
+        SuiteOptions options = new SuiteOptions(
+                TestClasses.on(paths), seed, schedule == null ? executions : 0, kept, out, this::replayCommand);
         List<TestVerdict> verdicts = new SuiteRun(options, listener, environment().control())
                 .run(classes, jobs.count(), this::tell);
         if (!environment().control().stopRequested()) {
@@ -181,6 +182,6 @@ final class TestCommand extends Subcommand {
                 .put("schedule", verdict.files() == null ? null : verdict.files().schedule())
                 .put("report", verdict.files() == null ? null : verdict.files().page())
                 .put("message", verdict.message())
-                .put("details", verdict.details());
+                .put("details", verdict.explanation());
     }
 }

@@ -49,7 +49,8 @@ class DependencyTest {
     @Test
     void theEngineDependsOnTheJdkOnly() {
         classes().that().resideInAPackage("dev.heddle.harness..")
-                .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.harness..", "java.."))
+                .should().onlyDependOnClassesThat(resideInAnyPackage(
+                        "dev.heddle.harness..", "java..", "com.sun.management"))
                 .check(CLASSES);
     }
 

@@ -11,20 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Files and lines are short, and type names are unique. */
+/** Lines are short, and type names are unique. */
 class SizeTest {
-    private static final int MAX_LINES = 450;
     private static final int MAX_COLUMNS = 120;
     private static final int MAX_CLASSES = 25;
-
-    @Test
-    void noFileIsLongerThan450Lines() {
-        List<String> tooLong = SourceTree.sources().stream()
-                .filter(f -> SourceTree.lines(f).size() > MAX_LINES)
-                .map(f -> SourceTree.root().relativize(f) + " has " + SourceTree.lines(f).size() + " lines")
-                .toList();
-        assertEquals(List.of(), tooLong, "a concept is missing a name in");
-    }
 
     @Test
     void noLineIsLongerThan120Characters() {

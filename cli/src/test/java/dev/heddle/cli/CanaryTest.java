@@ -148,7 +148,7 @@ class CanaryTest {
                 "--out", out.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().contains("no-uncaught-exception"), run.toString());
-        assertTrue(run.out().contains("verified by strict replay"), run.toString());
+        assertTrue(run.out().contains("repeats in a fresh JVM"), run.toString());
     }
 
     @Test

@@ -44,4 +44,11 @@ class CausesTest {
         assertTrue(text.contains("the situation refused never occurred"), text);
         assertFalse(text.contains("the situation answered"), text);
     }
+
+    @Test
+    void aFaultThatHasNothingToActOnIsNotExercised() {
+        CliRun run = CliRun.fuzzCase("BusyStart", folder, "--executions 20");
+        assertTrue(run.out().matches("(?s).*; pause in .* switched on, but without effect: storage, service;.*"),
+                run.toString());
+    }
 }

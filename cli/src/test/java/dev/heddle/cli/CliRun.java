@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 
 /** The exit code and output of a command run in this JVM. */
 record CliRun(int exit, String out, String err) {
+    /** The seed of the runs that name none. No test draws its seed. */
+    static final long SEED = 1;
+
     /** The catalog of all runs, so that they pass their class loaders on. */
     private static final Catalog DISTRIBUTION = Catalog.ofDistribution();
 
@@ -82,7 +85,8 @@ record CliRun(int exit, String out, String err) {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 catalog,
                 jvm,
-                new Interrupts());
+                new Interrupts(),
+                SEED);
         int exit = Main.run(environment, arguments);
         return new CliRun(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

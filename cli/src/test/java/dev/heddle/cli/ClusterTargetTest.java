@@ -59,14 +59,20 @@ class ClusterTargetTest {
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
+    /** With the second seed, an actor meets the mistake before the node's start does. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "828524966"})
+    void namesAMissingDowningProvider(String seed) throws IOException {
+        Path config =
+                Files.writeString(folder.resolve("a.conf"), "akka.cluster.downing-provider-class = com.acme.Missing");
+        CliRun run = distribution("fuzz", "cluster", "--config", "" + config, "--seed", seed, "--out", "" + folder);
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("com.acme.Missing"), run.err());
+    }
+
     @Test
     void namesTheMistakeInTheSettings() throws IOException {
         Path config = folder.resolve("application.conf");
-        Files.writeString(config, "akka.cluster.downing-provider-class = com.acme.Missing");
-        CliRun unknown = distribution(
-                "fuzz", "cluster", "--config", config.toString(), "--seed", "1", "--out", folder.toString());
-        assertEquals(ExitCode.USAGE, unknown.exit(), unknown.toString());
-        assertTrue(unknown.err().contains("com.acme.Missing"), unknown.err());
 
         Files.writeString(config, "akka.cluster.split-brain-resolver.stable-after = 1s");
         CliRun off = distribution("fuzz", "cluster", "--config", config.toString());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.targets.Catalog;
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Tests the debugger with commands from standard input. */
 class DebugCommandTest {
@@ -109,6 +111,7 @@ class DebugCommandTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aHandlerThatHangsIsRejectedAndItsThreadLeftBehind() {
         CliRun run = toy("boot\n1\n", "debug", "toy", "--bug", ToyTargets.HANGING);
         assertEquals(ExitCode.REJECTED, run.exit(), run.toString());

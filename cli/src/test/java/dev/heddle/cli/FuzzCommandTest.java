@@ -41,7 +41,7 @@ class FuzzCommandTest {
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().startsWith("seed 7: toy with greedy-45\n"), run.out());
         assertTrue(run.out().contains("fair-share violated by "), run.out());
-        assertTrue(run.out().contains("verified by strict replay in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("repeats in a fresh JVM"), run.out());
         assertTrue(run.out().contains("\nminimized to "), run.out());
         assertTrue(run.out().endsWith(" replay " + schedule.resolveSibling("minimized.schedule") + "\n"), run.out());
         assertEquals("", run.err());
@@ -282,7 +282,7 @@ class FuzzCommandTest {
         CliRun run = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3", "--json");
         Map<?, ?> json = run.json();
         Map<?, ?> found = (Map<?, ?>) json.get("found");
-        Path schedule = out.resolve("toy-flaky-3/unverified.schedule");
+        Path schedule = out.resolve("toy-flaky-3/unrepeatable.schedule");
         assertEquals(ExitCode.DIVERGED, run.exit());
         assertEquals("error", json.get("outcome"));
         assertEquals(11L, json.get("exit"));
@@ -292,7 +292,7 @@ class FuzzCommandTest {
         assertFalse(Files.exists(schedule.resolveSibling("found.schedule")));
         CliRun forPeople = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3");
         assertTrue(forPeople.out().contains("possible causes"), forPeople.out());
-        assertTrue(forPeople.out().contains("-2/unverified.schedule: diverged"), forPeople.out());
+        assertTrue(forPeople.out().contains("-2/unrepeatable.schedule: diverged"), forPeople.out());
         assertFalse(forPeople.out().contains("found.schedule"), forPeople.out());
     }
 
@@ -315,7 +315,7 @@ class FuzzCommandTest {
     void freshJvmFailureIsNotBlamedOnTheTarget() {
         CliRun run = verifiedBy("no.such.Main");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.err().contains("could not be verified in a fresh JVM: it ended with exit code 1: "), run.err());
+        assertTrue(run.err().contains("could not be replayed in a fresh JVM: it ended with exit code 1: "), run.err());
         assertNull(((Map<?, ?>) run.json().get("found")).get("verified"));
         assertTrue(Files.exists(out.resolve("toy-greedy-45-7/found.schedule")));
     }
@@ -327,7 +327,7 @@ class FuzzCommandTest {
         assertEquals("rejected", run.json().get("outcome"));
         assertEquals("in a fresh JVM: it was replay", ((Map<?, ?>) run.json().get("rejected")).get("what"));
         assertEquals(false, ((Map<?, ?>) run.json().get("found")).get("verified"));
-        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/unverified.schedule")));
+        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/unrepeatable.schedule")));
     }
 
     @Test

@@ -69,7 +69,7 @@ class MinimizeCommandTest {
         assertTrue(minimized.contains("nodes: 2\n"), minimized);
         assertTrue(minimized.contains("violation: fair-share\n"), minimized);
         assertFalse(minimized.contains("n3"), minimized);
-        assertTrue(run.out().contains("1-minimal, verified by strict replay in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("1-minimal, repeats in a fresh JVM"), run.out());
         assertTrue(run.out().contains("2 of 4 nodes"), run.out());
         assertTrue(run.out().contains("fewer nodes"), run.out());
         assertTrue(run.out().endsWith("replay " + out.resolve("toy-greedy-45-7/minimized.schedule") + "\n"), run.out());
@@ -140,7 +140,7 @@ class MinimizeCommandTest {
     void aTargetThatIsNotDeterministicIsRefused() throws IOException {
         Path found = out.resolve("toy-flaky-3");
         CliRun.toy("fuzz", "toy", "--bug", ToyTargets.FLAKY, "--seed", "3", "--out", out.toString());
-        CliRun run = minimize(found.resolve("unverified.schedule"), "--json");
+        CliRun run = minimize(found.resolve("unrepeatable.schedule"), "--json");
         assertTrue(List.of(ExitCode.NOT_REPRODUCED, ExitCode.DIVERGED).contains(run.exit()), run.toString());
         assertNull(run.json().get("minimized"));
     }
@@ -191,9 +191,9 @@ class MinimizeCommandTest {
         CliRun run = CliRun.with(ToyMain.catalog(), new FreshJvm(Exhausted.class.getName()), "minimize",
                 file.toString(), "--out", out.toString());
         assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
-        Path unverified = out.resolve("toy-greedy-45-7/unverified-minimized.schedule");
+        Path unverified = out.resolve("toy-greedy-45-7/unrepeatable-minimized.schedule");
         assertTrue(run.out().contains(unverified + " n1 ran out of memory"), run.out());
-        assertTrue(run.out().contains("NOT VERIFIED: in a strict replay of the minimized schedule"), run.out());
+        assertTrue(run.out().contains("DOES NOT REPEAT: in a strict replay of the minimized schedule"), run.out());
         assertFalse(run.out().contains("did not show the violation"), run.out());
         assertTrue(Files.exists(unverified));
     }
@@ -213,9 +213,9 @@ class MinimizeCommandTest {
         Path file = saved(HEAD + TWO_GREETINGS);
         CliRun run = CliRun.with(ToyMain.catalog(), new FreshJvm(Diverging.class.getName()), "minimize",
                 file.toString(), "--out", out.toString());
-        Path unverified = out.resolve("toy-greedy-45-7/unverified-minimized.schedule");
+        Path unverified = out.resolve("toy-greedy-45-7/unrepeatable-minimized.schedule");
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
-        assertTrue(run.out().contains("NOT VERIFIED"), run.out());
+        assertTrue(run.out().contains("DOES NOT REPEAT"), run.out());
         assertTrue(run.out().contains(unverified + " went elsewhere"), run.out());
         assertTrue(Files.exists(unverified));
         assertFalse(Files.exists(unverified.resolveSibling("minimized.schedule")));

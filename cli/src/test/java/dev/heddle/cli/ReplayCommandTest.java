@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** {@code heddle replay} on saved schedules of the toy. */
 class ReplayCommandTest {
@@ -227,6 +229,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aHandlerThatHangsIsRejectedAndItsThreadLeftBehind() {
         CliRun run = replay(violating, "--bug", ToyTargets.HANGING);
         assertEquals(ExitCode.REJECTED, run.exit());

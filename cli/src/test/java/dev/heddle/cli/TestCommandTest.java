@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.runner.process.ExitCode;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -70,5 +71,14 @@ class TestCommandTest {
                     assertEquals(ExitCode.USAGE, run.exit(), name);
                     assertTrue(run.err().contains(message), run.err());
                 });
+    }
+
+    @Test
+    void aClassThatCannotBeLoadedFails() throws IOException {
+        Path classes = Files.createDirectories(out.resolve("classes"));
+        Files.write(classes.resolve("Broken.class"), "org/junit/".getBytes(StandardCharsets.UTF_8));
+        CliRun run = test("--classpath", classes.toString(), "--scan", classes.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("failed: Broken#(fixture) cannot be run: "), run.out());
     }
 }

@@ -11,7 +11,7 @@ final class ToyMain {
 
     public static void main(String[] arguments) {
         Main.start(arguments,
-                new Environment(System.in, System.out, System.err, catalog(), freshJvm(), new Interrupts()));
+                new Environment(System.in, System.out, System.err, catalog(), freshJvm(), new Interrupts(), 1));
     }
 
     static Catalog catalog() {

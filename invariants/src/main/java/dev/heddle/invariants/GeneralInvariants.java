@@ -55,7 +55,12 @@ public final class GeneralInvariants {
      *     faults must get one.
      */
     public static Invariant noProgress(Predicate<String> progress) {
-        return new NoProgress(progress);
+        return new NoProgress(progress, false);
+    }
+
+    /** Returns {@code no-progress} in a stricter form: a probe does not replace the answers to the other commands. */
+    public static Invariant eachCommandAnswered() {
+        return new NoProgress(answer -> true, true);
     }
 
     /**

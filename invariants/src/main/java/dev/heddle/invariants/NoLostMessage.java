@@ -1,5 +1,6 @@
 package dev.heddle.invariants;
 
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
@@ -13,20 +14,47 @@ import java.util.List;
 record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
     @Override
     public EventMonitor newMonitor() {
-        return (cluster, acted) -> {
+        return new LossMonitor();
+    }
+
+    @Override
+    public String needs() {
+        return "an actor that persists an event or a state";
+    }
+
+    private final class LossMonitor implements EventMonitor {
+        private boolean persisted;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
             for (LostMessage message : cluster.lostMessages()) {
                 if (message.reason() == reason) {
-                    String text = Text.line(message.text());
-                    return Violation.of(id, List.of(message.node()), switch (reason) {
-                        case UNHANDLED -> message.receiver() + " does not handle " + text;
-                        case DEAD_LETTER -> message.node() + " sent " + text + " to " + message.receiver()
-                                + ", which is not running";
-                        case ANSWERED_EARLY -> message.node() + " answered " + message.receiver() + ", but \"" + text
-                                + "\" was lost before it was stored";
-                    });
+                    return violation(message);
                 }
             }
             return null;
-        };
+        }
+
+        @Override
+        public Violation atEnd(Cluster cluster, boolean fair) {
+            persisted = cluster.hasPersisted();
+            return null;
+        }
+
+        @Override
+        public boolean judged() {
+            return persisted || reason != LostMessage.Reason.ANSWERED_EARLY;
+        }
+    }
+
+    private Violation violation(LostMessage message) {
+        String text = Text.line(message.text());
+        return Violation.of(id, List.of(message.node()), switch (reason) {
+            case UNHANDLED -> message.receiver() + " does not handle " + text;
+            case DEAD_LETTER ->
+                    message.node() + " sent " + text + " to " + message.receiver() + ", which is not running";
+            case ANSWERED_EARLY -> message.node() + " answered " + message.receiver() + ", but \"" + text
+                    + "\" was lost before it was stored";
+        });
     }
 }

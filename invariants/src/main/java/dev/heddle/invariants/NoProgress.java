@@ -23,9 +23,10 @@ import java.util.function.Predicate;
  * connected, no later message is lost, and the run lasts as long as the target claims to need. Commands that a crash, a
  * partition or a drop may have lost need no answer. A run that is still busy at its limit of deliveries is not judged.
  *
- * @param progress accepts the answers that count as progress
+ * @param progress accepts the answers that count as progress. An error never counts as the answer to a probe.
+ * @param despiteProbe true if every command of an execution without faults needs an answer even if there is a probe
  */
-record NoProgress(Predicate<String> progress) implements Invariant {
+record NoProgress(Predicate<String> progress, boolean despiteProbe) implements Invariant {
     static final String ID = "no-progress";
 
     @Override
@@ -40,7 +41,8 @@ record NoProgress(Predicate<String> progress) implements Invariant {
 
     @Override
     public String needs() {
-        return LivenessMonitor.FAIR_END + ", and either a probe (Scenario.answersAgain) or no faults";
+        return LivenessMonitor.FAIR_END + ", and either a probe (Scenario.answersAgain), or no faults and an answer"
+                + " that is not an error";
     }
 
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
@@ -49,6 +51,7 @@ record NoProgress(Predicate<String> progress) implements Invariant {
         private int seen;
         private boolean probed;
         private boolean probeAnswered;
+        private boolean served;
         private boolean applies;
 
         @Override
@@ -62,13 +65,12 @@ record NoProgress(Predicate<String> progress) implements Invariant {
             while (seen < events.size()) {
                 take(events.get(seen++));
             }
-            applies = probed || cluster.faultFree() && !operations.isEmpty();
+            applies = probed || cluster.faultFree() && served;
             int waiting = answered.nextClearBit(0);
-            if (probed) {
-                return probeAnswered ? null : Violation.of(ID, List.of(),
-                        "after faults have stopped, no node answers as promised to "
-                                + operations.get(operations.size() - 1).text());
-            } else if (!cluster.faultFree() || waiting >= operations.size()) {
+            if (probed && !probeAnswered) {
+                return Violation.of(ID, List.of(), "after faults have stopped, no node answers as promised to "
+                        + operations.get(operations.size() - 1).text());
+            } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
             ClientEvent asked = operations.get(waiting);
@@ -83,10 +85,14 @@ record NoProgress(Predicate<String> progress) implements Invariant {
                 probed |= probe;
                 if (event.operation() == operations.size()) {
                     operations.add(event);
+                    // Only one of the probes needs an answer.
+                    answered.set(event.operation(), probe);
                 }
             } else if (progress.test(event.text())) {
+                boolean error = ((ClientEvent.Answered) event).error();
                 answered.set(event.operation());
-                probeAnswered |= probe;
+                served |= !error;
+                probeAnswered |= probe && !error;
             }
         }
     }

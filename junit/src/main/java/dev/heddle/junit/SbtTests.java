@@ -4,6 +4,7 @@ import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import sbt.testing.AnnotatedFingerprint;
 import sbt.testing.Event;
@@ -45,7 +46,7 @@ public final class SbtTests implements Framework {
 
     @Override
     public Runner runner(String[] args, String[] remoteArgs, ClassLoader loader) {
-        return new Run(args, remoteArgs, loader);
+        return new Run(args, remoteArgs, loader, new AtomicInteger(), new AtomicInteger());
     }
 
     private record Subclass(String superclassName, boolean isModule, boolean requireNoArgConstructor)
@@ -53,7 +54,13 @@ public final class SbtTests implements Framework {
 
     private record Annotated(String annotationName, boolean isModule) implements AnnotatedFingerprint {}
 
-    private record Run(String[] args, String[] remoteArgs, ClassLoader loader) implements Runner {
+    /**
+     * @param classes the number of classes that have run
+     * @param checked the number of tests that have passed or failed
+     */
+    private record Run(
+            String[] args, String[] remoteArgs, ClassLoader loader, AtomicInteger classes, AtomicInteger checked)
+            implements Runner {
         @Override
         public Task[] tasks(TaskDef[] classes) {
             return Stream.of(classes).map(type -> new OfClass(type, this)).toArray(Task[]::new);
@@ -61,6 +68,10 @@ public final class SbtTests implements Framework {
 
         @Override
         public String done() {
+            if (classes.get() > 0 && checked.get() == 0) {
+                throw new IllegalStateException("no test was checked; select tests by their full names, and enable at"
+                        + " least one");
+            }
             return "";
         }
 
@@ -80,7 +91,9 @@ public final class SbtTests implements Framework {
         @Override
         public Task[] execute(EventHandler handler, Logger[] loggers) {
             Stream.of(loggers).forEach(logger -> logger.info(taskDef.fullyQualifiedName() + ", in Heddle:"));
+            run.classes.incrementAndGet();
             for (TestVerdict verdict : verdicts()) {
+                run.checked.addAndGet(verdict.outcome() == TestVerdict.Kind.SKIPPED ? 0 : 1);
                 for (Logger logger : loggers) {
                     verdict.lines().forEach(verdict.isFailure() ? logger::error : logger::info);
                 }

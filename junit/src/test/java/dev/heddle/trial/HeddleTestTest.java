@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.junit.HeddleTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Tests each possible result of a {@code @HeddleTest} method. */
 class HeddleTestTest {
@@ -287,6 +289,7 @@ class HeddleTestTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aHandlerThatHangsFailsTheTest() {
         try {
             assertHas(only(run(Hangs.class)), TestExecutionResult.Status.FAILED,

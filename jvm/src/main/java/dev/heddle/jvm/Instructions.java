@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.world.ExecutionThreads;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -72,6 +73,20 @@ public final class Instructions {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.process.onCatch != null) {
             thread.process.onCatch.accept(thrown);
+        }
+    }
+
+    /** Called before each further round of a loop. Ends the code of an execution that was aborted. */
+    public static void repeat() {
+        if (ExecutionThreads.anyIsAborting()) {
+            endIfAborted();
+        }
+    }
+
+    private static void endIfAborted() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && thread.process.jvm.world.threads().isAborted()) {
+            throw new PowerLoss();
         }
     }
 

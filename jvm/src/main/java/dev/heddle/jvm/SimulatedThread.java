@@ -182,7 +182,7 @@ public final class SimulatedThread {
             throw error;
         } else if (thrown instanceof OutOfMemoryError) {
             // The available memory differs between runs, so this cannot be replayed.
-            port.uncontrolled(new UncontrolledBehavior(
+            port.uncontrolled(UncontrolledBehavior.overLimit(
                     (culprit == null ? name : culprit.name()) + " ran out of memory (" + thrown.getMessage() + ")",
                     "use less memory in the handler, or give the JVM more, as with HEDDLE_JAVA_OPTIONS=-Xmx4g",
                     thrown));
@@ -198,10 +198,16 @@ public final class SimulatedThread {
      * @return the error to throw, so that the code ends
      */
     public Error refuse(String what, String remedy) {
+        return refuse(what, remedy, false);
+    }
+
+    /** @param exceedsLimit see {@link UncontrolledBehavior#exceedsLimit} */
+    Error refuse(String what, String remedy, boolean exceedsLimit) {
         Endpoint culprit = owner != null ? owner : process.jvm.port.running();
         if (process.isAlive() && (culprit == null || culprit.node().up())) {
             String line = (culprit == null ? "the actor system" : culprit.name()) + " " + what + Frames.caller();
-            UncontrolledBehavior behavior = new UncontrolledBehavior(line, remedy, new IllegalStateException(line));
+            UncontrolledBehavior behavior =
+                    new UncontrolledBehavior(line, remedy, new IllegalStateException(line), exceedsLimit);
             if (process.onRefusal != null) {
                 process.onRefusal.accept(behavior);
                 return new Error(line);

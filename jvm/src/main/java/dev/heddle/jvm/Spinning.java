@@ -93,7 +93,7 @@ final class Spinning {
     private void pause() {
         if (thread.pool != null && TimeUnit.NANOSECONDS.toSeconds(pausedNanos) >= ENDLESS_SECONDS) {
             throw thread.refuse("has been running in a loop for " + ENDLESS_SECONDS + " s of virtual time",
-                    "end the loop, or let it wait with a sleep, a lock or a queue");
+                    "end the loop, or let it wait with a sleep, a lock or a queue", true);
         } else if (Frames.canBePreempted(thread)) {
             long pauseNanos = Math.max(SHORT_NANOS, Math.min(LONGEST_NANOS, pausedNanos / PRECISION));
             pauses++;

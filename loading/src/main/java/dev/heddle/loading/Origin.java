@@ -1,6 +1,7 @@
 package dev.heddle.loading;
 
 import java.util.List;
+import java.util.jar.JarFile;
 
 /**
  * The loader that defines a class under test, chosen by the prefix of the class's name.
@@ -52,11 +53,12 @@ enum Origin {
     }
 
     /**
-     * Returns true for a resource of Akka, and for a list of service providers. The target must not see those of the
-     * parent, or configurations would mix, and the target would get Heddle's own logging.
+     * Returns true for a resource of Akka, a manifest, and a list of service providers. The target must not see those
+     * of the parent, or configurations and versions would mix, and the target would get Heddle's own logging.
      */
     static boolean isLibraryResource(String resource) {
         return resource.equals("reference.conf") || resource.equals("version.conf")
+                || resource.equals(JarFile.MANIFEST_NAME)
                 || resource.startsWith("META-INF/services/")
                 || startsWithAny(resource.replace('/', '.'), LIBRARY);
     }

@@ -45,6 +45,8 @@ final class TargetClassLoader extends ClassLoader {
     TargetClassLoader(ClassPath classPath, Library library, ClassLoader parent, Path cache) {
         // A name would appear in every stack trace, where some tests look for the names of classes.
         super(parent);
+        // Without this call, the flags of the JVM would decide, and the same seed could give another execution.
+        setDefaultAssertionStatus(true);
         this.classPath = classPath;
         this.library = library;
         Aspects aspects = Aspects.of(library, parent);

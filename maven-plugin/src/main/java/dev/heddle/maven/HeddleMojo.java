@@ -150,6 +150,18 @@ abstract class HeddleMojo extends AbstractMojo {
                 + execution.getGoal();
     }
 
+    /** Returns the number of modules in which this goal runs. */
+    final long modulesWithGoal() {
+        return modules().stream().map(module -> module.getPlugin(execution.getPlugin().getKey()))
+                .filter(plugin -> calledDirectly() || plugin != null && plugin.getExecutions().stream()
+                        .anyMatch(bound -> bound.getGoals().contains(execution.getGoal())))
+                .count();
+    }
+
+    final MavenSession session() {
+        return session;
+    }
+
     final List<MavenProject> modules() {
         return session.getProjects();
     }

@@ -69,12 +69,14 @@ record SurefireSettings(MavenProject project, Xpp3Dom configuration) {
     List<String> flags() {
         Xpp3Dom given = configuration.getChild("argLine");
         String argLine = given == null ? project.getProperties().getProperty("argLine") : given.getValue();
-        return Stream.concat(
-                FLAG.matcher(Objects.toString(argLine, "")).results().map(flag -> flag.group().replace("\"", ""))
-                        .filter(flag -> !flag.startsWith("-javaagent") && !flag.contains("{")),
-                children("systemPropertyVariables")
-                        .map(property -> "-D" + property.getName() + "=" + Objects.toString(property.getValue(), "")))
-                .toList();
+        Stream<String> arguments = FLAG.matcher(Objects.toString(argLine, "")).results()
+                .map(flag -> flag.group().replace("\"", ""))
+                .filter(flag -> !flag.startsWith("-javaagent") && !flag.contains("{"));
+        Stream<String> properties = children("systemPropertyVariables")
+                .map(property -> "-D" + property.getName() + "=" + Objects.toString(property.getValue(), ""));
+        Xpp3Dom assertions = configuration.getChild("enableAssertions");
+        boolean disabled = assertions != null && "false".equals(assertions.getValue());
+        return Stream.concat(Stream.concat(arguments, properties), Stream.ofNullable(disabled ? "-da" : null)).toList();
     }
 
     private List<String> values(String element) {

@@ -27,6 +27,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 final class TestMojo extends HeddleMojo {
     /** The exit codes of the command line that are no errors. */
     private static final int PASSED = 0;
+    private static final int USAGE = 2;
     private static final int FAILED = 10;
     private static final int REJECTED = 13;
 
@@ -56,6 +57,7 @@ final class TestMojo extends HeddleMojo {
         List<String> scanned = surefire.scanned();
         if (scanned.isEmpty() || schedule != null && !isOfThisModule(Path.of(schedule))) {
             getLog().info(scanned.isEmpty() ? "there are no tests" : "the schedule belongs to another module");
+            requireSomeCheck(false);
             return;
         }
         // A wildcard may match nothing, which is right for a test that another module has.
@@ -89,11 +91,22 @@ final class TestMojo extends HeddleMojo {
             }
         }
         int exit = (int) result.number("exit");
+        List<String> outcomes = result.objects("tests").stream().map(verdict -> verdict.text("outcome")).toList();
+        boolean allSkipped = exit == USAGE && !outcomes.isEmpty();
         if (exit == FAILED) {
             throw new MojoFailureException(result.text("message") + "; see above, and " + result.text("report"));
-        } else if (exit != PASSED && exit != REJECTED) {
+        } else if (exit != PASSED && exit != REJECTED && !allSkipped) {
             throw new MojoExecutionException(result.text("message"));
         }
         getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
+        requireSomeCheck(outcomes.contains("passed"));
+    }
+
+    /** Fails the last module of a build in which no module has checked a test. */
+    private void requireSomeCheck(boolean checked) throws MojoFailureException {
+        if (CheckedModules.of(session()).noneAfter(project().getId(), checked, modulesWithGoal())) {
+            throw new MojoFailureException("no test was checked: all were rejected or skipped, or there are none; see"
+                    + " above, or leave the goal out with -Dheddle.skip");
+        }
     }
 }

@@ -14,7 +14,7 @@ class DependencyTest {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
                         "dev.heddle.maven..", "dev.heddle.harness..", "dev.heddle.jvm", "org.apache.maven..",
                         "org.codehaus.plexus..", "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..",
-                        "javax.xml..", "dev.heddle.report.junit", "java.."))
+                        "org.eclipse.aether", "javax.xml..", "dev.heddle.report.junit", "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }

@@ -41,7 +41,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
     /** Reports a replay that ended without a verdict. */
     private Verification unknown(String why) {
         if (!control.stopRequested()) {
-            notes.accept("the find could not be verified in a fresh JVM: " + why);
+            notes.accept("the find could not be replayed in a fresh JVM: " + why);
         }
         return Verification.NONE;
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of a search.
@@ -19,10 +20,11 @@ import java.util.Optional;
  * @param unchecked the properties and behavior that the search never exercised
  * @param finds the finds in the order of their executions
  * @param report the page about the primary find, or null
+ * @param accepted the causes of the finds that were only counted
  */
 public record FuzzResult(
         CampaignOptions options, CampaignResult campaign, long nanosToFind, Unchecked unchecked,
-        List<SavedFind> finds, Path report) {
+        List<SavedFind> finds, Path report, Set<String> accepted) {
 
     /** Returns the find that decides the result of the run, if there is one. */
     public Optional<SavedFind> primary() {
@@ -60,7 +62,7 @@ public record FuzzResult(
     /** Returns lines about the extent of the search: its virtual time, and what it left unchecked or undecided. */
     public List<String> reach() {
         List<String> lines = new ArrayList<>(List.of(campaign.tally().extent().line()));
-        if (exit() == ExitCode.OK && options.run().limits().timed()) {
+        if (exit() == ExitCode.OK && (options.run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }
         if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {
@@ -71,14 +73,22 @@ public record FuzzResult(
         return lines;
     }
 
+    /** Returns the names of the faults that were switched on, but never acted on the target. */
+    public List<String> idleFaults() {
+        return Faults.ids(options.settings().faults()).stream()
+                .filter(fault -> !campaign.tally().extent().faults().contains(fault)).toList();
+    }
+
     private String exercised() {
         Tally tally = campaign.tally();
         List<String> on = Faults.ids(options.settings().faults());
+        List<String> acted = on.stream().filter(tally.extent().faults()::contains).toList();
         List<String> off = new ArrayList<>(Faults.ids(Faults.all(options.header().network())));
         off.removeAll(on);
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
-                + Quantity.of(tally.answers(), "answer") + "; " + (on.isEmpty() ? "no faults" : String.join(", ", on)
-                + " in " + Quantity.of(tally.extent().withFaults(), "execution"))
+                + Quantity.of(tally.answers(), "answer") + "; " + (acted.isEmpty() ? "no faults"
+                        : String.join(", ", acted) + " in " + Quantity.of(tally.extent().withFaults(), "execution"))
+                + (acted.equals(on) ? "" : "; switched on, but without effect: " + String.join(", ", idleFaults()))
                 + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
     }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * A search for violations that saves, verifies, minimizes and explains its finds.
@@ -38,10 +39,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      */
     public record Plan(
             CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution,
-            List<String> accepted) {
+            Set<String> accepted) {
 
         public Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {
-            this(campaign, coverage, minimizeNanos, distribution, List.of());
+            this(campaign, coverage, minimizeNanos, distribution, Set.of());
         }
     }
 
@@ -50,8 +51,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         target.source().remark().ifPresent(context.listener()::note);
         CampaignOptions options = plan.campaign();
         Campaign campaign = new Campaign(target::forWorker, options, plan.distribution().queue(options))
-                .classifying(KnownDefect::causeOf,
-                        cause -> plan.accepted().stream().anyMatch(line -> KnownDefect.covers(line, cause)));
+                .accepting(plan.accepted());
         if (plan.coverage()) {
             campaign.covering();
         }
@@ -72,9 +72,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         // Add the head start of any process that began this campaign earlier.
         long nanosToFind = (observer.nanosToFind > 0 ? observer.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
-        Unchecked unchecked = plan.distribution().isPart() ? Unchecked.UNKNOWN : Unchecked.of(target, total);
+        Unchecked unchecked =
+                plan.distribution().isPart() ? Unchecked.UNKNOWN : Unchecked.of(target, total, plan.accepted());
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
-                unchecked, finds, pages(finds));
+                unchecked, finds, pages(finds), plan.accepted());
     }
 
     /** Runs the campaign. Its finds are on disk even if it ends with an error. */
@@ -106,7 +107,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 continue;
             }
             RunContext.Verified verified = context.verify(find.schedule(), find.find().schedule(),
-                    RunFiles.name("unverified", checked.size(), ".schedule"), files, target);
+                    RunFiles.name("unrepeatable", checked.size(), ".schedule"), files, target);
             checked.add(new SavedFind(find.find(), verified.file(), verified.result(), null));
         }
         return checked;

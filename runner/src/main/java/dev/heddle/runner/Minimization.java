@@ -97,7 +97,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
             return new MinimizedFind(minimized, file, trace, others, Verification.NONE, null);
         }
         RunContext.Verified verified =
-                context.verify(file, recorded(smallest), "unverified-" + progress.name + ".schedule", files,
+                context.verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule", files,
                 target);
         return new MinimizedFind(minimized, verified.file(), trace, others, verified.result(), null);
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 public record RunContext(RunListener listener, RunControl control, Verifier verifier) {
     /** Verifies a saved schedule. Renames the file and its hashes if the replay does not show the violation. */
     Verified verify(Path file, Schedule schedule, String nameIfFailed, RunFiles files, ResolvedTarget target) {
-        listener.begins("verifying " + file.getFileName());
+        listener.begins("replaying " + file.getFileName());
         if (schedule.header().timing().simulated()) {
             saveHashes(file, schedule, files, target);
         }

@@ -7,7 +7,6 @@ import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /**
  * A find of a search, with its files.
@@ -70,16 +69,5 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
     /** Returns the violation of the {@link #shortest} schedule. */
     public Violation shortestViolation() {
         return shortened() ? minimized.minimized().execution().violation() : violation();
-    }
-
-    /** Returns the cause under which the search has counted this find, before minimizing it. */
-    public String cause() {
-        return KnownDefect.causeOf(find);
-    }
-
-    /** Returns the known defect that the {@link #shortest} schedule has the signs of, if any. */
-    public Optional<KnownDefect> knownDefect() {
-        return KnownDefect.of(
-                shortestViolation(), shortened() ? minimized.minimized().execution().schedule() : find.schedule());
     }
 }

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,11 +29,14 @@ public record Unchecked(List<String> clauses, boolean everything) {
      * such properties tests the built-in invariants, which requires that an actor receives a message or that an
      * application starts.
      */
-    static Unchecked of(ResolvedTarget resolved, Tally tally) {
+    static Unchecked of(ResolvedTarget resolved, Tally tally, Set<String> accepted) {
         if (tally.executions() == 0) {
             return new Unchecked(List.of("the search ended before its first execution; give it more time"), true);
         } else if (tally.extent().count(ExecutionEnd.NOT_READY) == tally.executions()) {
             return new Unchecked(List.of("the condition of readyWhen never became true"), true);
+        } else if (accepted.stream().mapToLong(cause -> tally.extent().causes().getOrDefault(cause, 0L)).sum()
+                == tally.executions()) {
+            return new Unchecked(List.of("every execution ended at an accepted find; fix that bug first"), true);
         }
         Target target = resolved.target();
         List<Invariant> selected = target.invariants(resolved.invariants());

@@ -44,13 +44,13 @@ class RunContextTest {
         RunFiles files = RunFiles.in(folder, SCHEDULE.header(), note -> {});
         Path found = files.saveSchedule("found.schedule", "");
         return new RunContext(new RunListener() {}, control, diverging)
-                .verify(found, SCHEDULE, "unverified.schedule", files, null);
+                .verify(found, SCHEDULE, "unrepeatable.schedule", files, null);
     }
 
     @Test
     void aScheduleThatCannotBeReplayedIsRenamed() {
         RunContext.Verified verified = verified(false);
-        assertEquals(folder.resolve("unverified.schedule"), verified.file());
+        assertEquals(folder.resolve("unrepeatable.schedule"), verified.file());
         assertEquals(Status.DIVERGED, verified.result().status());
     }
 

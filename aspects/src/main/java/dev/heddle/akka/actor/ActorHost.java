@@ -165,10 +165,15 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
 
     /** Reports an answer to a client's operation. */
     public final void respond(Endpoint client, int operation, Object message) {
+        respond(client, operation, message, ErrorAnswers.isError(message));
+    }
+
+    /** @param error true if the answer only says that the system has failed */
+    public final void respond(Endpoint client, int operation, Object message, boolean error) {
         Endpoint from = Activity.owner();
         if (from != null) {
             Activity.current().answered(client);
-            port.respond(new Response(from, client, operation, responseText(message)));
+            port.respond(new Response(from, client, operation, responseText(message), error));
         }
     }
 }

@@ -1,9 +1,12 @@
 package dev.heddle.akka.actor;
 
+import akka.ConfigurationException;
 import akka.actor.ActorCell;
 import akka.actor.ActorInitializationException;
 import akka.actor.ActorKilledException;
+import com.typesafe.config.ConfigException;
 import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Endpoint;
 import dev.heddle.harness.world.HookError;
@@ -33,7 +36,10 @@ final class FailureReports {
         if (isIntentional(thrown) || root(thrown) instanceof PowerLoss) {
             return;
         }
-        if (actor.isApplication()) {
+        if (port.faultFree() && isInSettings(thrown, actor)) {
+            // The node's start may meet the same mistake, and the order of the two must not decide the outcome.
+            throw HookError.threw(actor.endpoint().name(), root(thrown), "correct the configuration");
+        } else if (actor.isApplication()) {
             failed(actor.endpoint(), thrown);
         } else if (!host.isStopping() && !isRestart(thrown)) {
             systemActorFailed(actor.cell(), thrown);
@@ -54,6 +60,12 @@ final class FailureReports {
                     "correct its class or its configuration: actors that need it would wait forever");
         }
         port.failed(new Failure(user.node().index(), name, root(thrown)));
+    }
+
+    /** Returns true if Akka has refused its settings. A missing setting of the application is its own failure. */
+    private static boolean isInSettings(Throwable thrown, ActorIdentity actor) {
+        return CauseChain.anyMatch(thrown, cause -> cause instanceof ConfigException && !actor.isApplication()
+                || cause instanceof ConfigurationException && !(cause instanceof NoClusterException));
     }
 
     /** Reports an unhandled exception, unless the node is down. */

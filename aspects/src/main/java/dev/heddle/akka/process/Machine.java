@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.RemotingSettings;
+import dev.heddle.akka.persistence.PluginSettings;
 import dev.heddle.harness.world.Node;
 import dev.heddle.jvm.NodeFiles;
 import java.util.ArrayDeque;
@@ -44,7 +45,8 @@ final class Machine {
 
         private Configuration(Config given, Config overrides, ClassLoader loader) {
             this.given = given;
-            overridden = overrides.withFallback(given).withFallback(ConfigFactory.defaultReference(loader)).resolve();
+            overridden = PluginSettings.completed(
+                    overrides.withFallback(given).withFallback(ConfigFactory.defaultReference(loader)).resolve());
             remoting = new RemotingSettings(overridden);
         }
 

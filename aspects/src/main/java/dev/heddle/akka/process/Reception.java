@@ -17,6 +17,7 @@ import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.EnvironmentTimer;
 import dev.heddle.jvm.SimulatedProcess;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -140,8 +141,11 @@ final class Reception {
             retry(command, request.port() == 0 ? "an HTTP server" : "a server on the port " + request.port());
         } else {
             request.send(process.jvm().tcp().connectClient(process.node(), ports.get(0)), ports.get(0),
-                    response -> host.respond(command.arrived.from(), command.arrived.operation(),
-                            new HttpAnswer(Integer.parseInt(response.word(1)), response.text())));
+                    response -> {
+                        HttpAnswer answer = new HttpAnswer(Integer.parseInt(response.word(1)), response.text());
+                        host.respond(command.arrived.from(), command.arrived.operation(), answer,
+                                answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR);
+                    });
         }
     }
 

@@ -75,6 +75,7 @@ public final class DatabaseCalls implements DatabaseAccess {
         }
         Write write = new Write(actor, text, arrives, Activity.current().handler());
         pending.add(write);
+        port.persists();
         request(text, () -> complete(write), cause -> {
             if (pending.remove(write)) {
                 reportLost(write);

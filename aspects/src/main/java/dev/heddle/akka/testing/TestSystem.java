@@ -28,7 +28,7 @@ final class TestSystem implements TargetSystem {
     /** The virtual time after which a test counts as hanging. */
     private static final long PATIENCE_MINUTES = 10;
 
-    /** The number of steps after which a test is rejected. They take some seconds. */
+    /** The number of steps after which a test counts as a livelock. They take some seconds. */
     private static final long MAX_STEPS = 5_000_000;
 
     private final TestProgram program;
@@ -110,14 +110,17 @@ final class TestSystem implements TargetSystem {
         } else if (finished != progress.count()) {
             beginTest();
             over |= progress.results().containsKey(focus);
-        } else if (world.history().steps() - sinceStep > MAX_STEPS) {
-            String what = "the test took more than " + Quantity.of(MAX_STEPS, "step");
-            progress.refused(new UncontrolledBehavior(what,
-                    "send fewer messages, or stop actors that keep each other busy",
-                    whereMainWaits(what)));
+        } else if (world.history().steps() - sinceStep > maxSteps()) {
+            String what = "the test took more than " + Quantity.of(maxSteps(), "step");
+            progress.refused(UncontrolledBehavior.overLimit(
+                    what, "send fewer messages, or stop actors that keep each other busy", whereMainWaits(what)));
             end(false);
         }
         return over;
+    }
+
+    private long maxSteps() {
+        return MAX_STEPS * TestProgram.patience(world.seed());
     }
 
     private void armTimeLimit() {
@@ -159,7 +162,7 @@ final class TestSystem implements TargetSystem {
 
     @Override
     public void observe(Runnable engine) {
-        jvm.runObserving(engine);
+        jvm.runEngine(engine);
     }
 
     @Override

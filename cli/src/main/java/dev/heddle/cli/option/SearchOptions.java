@@ -38,8 +38,6 @@ public final class SearchOptions {
     @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: random).")
     private Long givenSeed;
 
-    private final long freshSeed = Choices.freshSeed();
-
     @Option(
             names = "--faults",
             paramLabel = "LIST|none|all",
@@ -85,9 +83,9 @@ public final class SearchOptions {
         return givenSeed != null;
     }
 
-    /** Returns {@code --seed}, or else a random seed that is drawn once. */
-    public long seed() {
-        return seedGiven() ? givenSeed : freshSeed;
+    /** Returns {@code --seed}, or else a seed that was drawn for this process. */
+    public long seed(long drawn) {
+        return seedGiven() ? givenSeed : drawn;
     }
 
     public StrategyFactory strategy(Timing timing) {

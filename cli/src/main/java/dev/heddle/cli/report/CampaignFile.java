@@ -90,7 +90,7 @@ public record CampaignFile(FuzzReport report) {
     }
 
     private static Form form(String name, Schedule schedule, Path file, Verification verification) {
-        return new Form(name, schedule.length() + (verification.failed() ? ", not verified" : ""),
+        return new Form(name, schedule.length() + (verification.failed() ? ", does not repeat" : ""),
                 file == null ? null : file.getFileName().toString());
     }
 

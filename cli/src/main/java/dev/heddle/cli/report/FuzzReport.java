@@ -10,6 +10,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
 /** A campaign's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
     private static final int FEW_EXECUTIONS = 1000;
+    private static final int MAX_CAUSES = 20;
 
     public Json json() {
         SavedFind primary = result.primary().orElse(null);
@@ -40,6 +42,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("causes", tally().extent().causes())
                 .put("undecided", tally().undecided())
                 .put("unchecked", result.unchecked().clauses())
+                .put("faultsWithoutEffect", result.idleFaults())
                 .put("coverage", tally().coverage() == null ? null : coverage().json())
                 .put("report", result.report());
     }
@@ -127,8 +130,6 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         }
         result.finds().stream().filter(find -> find.minimized() != null).forEach(find ->
                 lines.addAll(minimizedLines(find)));
-        result.finds().stream().filter(find -> find.violation() != null).flatMap(find -> find.knownDefect().stream())
-                .distinct().forEach(defect -> lines.add(defect.line()));
         lines.addAll(causes());
         if (result.report() != null) {
             lines.add("see it in " + text(result.report()));
@@ -152,15 +153,30 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     /** Returns a table of the causes of all finds, if the search went on after a find. */
     private List<String> causes() {
         SortedMap<String, Long> counts = tally().extent().causes();
-        if (counts.isEmpty() || !result.options().keepGoing() && !result.finds().isEmpty()) {
-            return List.of();
+        if (!result.options().keepGoing() && !result.finds().isEmpty()) {
+            return result.finds().stream().map(find -> find.find().cause())
+                    .filter(cause -> !cause.isEmpty() && !result.accepted().isEmpty())
+                    .map(cause -> "its cause is not among the accepted ones: " + cause).toList();
         }
-        List<String> lines = new ArrayList<>(List.of("executions  cause (a line for --accept)"));
-        counts.forEach((cause, count) -> lines.add(String.format(Locale.ROOT, "%,10d  %s  (%s)", count, cause,
-                result.finds().stream().filter(find -> find.cause().equals(cause))
-                        .map(find -> find.shortest() == null ? "not saved" : find.shortest().getFileName().toString())
-                        .findFirst().orElse("accepted"))));
+        List<String> lines = new ArrayList<>(
+                counts.isEmpty() ? List.of() : List.of("executions  cause (a line for --accept)"));
+        counts.keySet().stream()
+                .sorted(Comparator.comparing((String cause) -> fate(cause).isEmpty())
+                        .thenComparing(counts::get, Comparator.reverseOrder()))
+                .limit(MAX_CAUSES)
+                .forEach(cause -> lines.add(
+                        String.format(Locale.ROOT, "%,10d  %s%s", counts.get(cause), cause, fate(cause))));
+        if (counts.size() > MAX_CAUSES) {
+            lines.add("and " + Quantity.of(counts.size() - MAX_CAUSES) + " more: see 'causes' in summary.json");
+        }
         return lines;
+    }
+
+    /** Returns a note that a cause is accepted, or has a saved find. Otherwise returns an empty text. */
+    private String fate(String cause) {
+        return result.accepted().contains(cause) ? "  (accepted)" : result.finds().stream()
+                .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
+                .map(find -> "  (" + find.shortest().getFileName() + ")").findFirst().orElse("");
     }
 
     /** Returns the mistakes in the scenario or the settings. An interrupted search may have checked nothing yet. */
@@ -183,10 +199,10 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         lines.add(place(find));
         find.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
         switch (find.verification().status()) {
-            case DIVERGED -> lines.add("  NOT VERIFIED: a strict replay in a fresh JVM diverged, so the target"
+            case DIVERGED -> lines.add("  DOES NOT REPEAT: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");
-            case REJECTED -> lines.add("  NOT VERIFIED: in a strict replay in a fresh JVM the target did something that"
-                    + " cannot be controlled:");
+            case REJECTED -> lines.add("  DOES NOT REPEAT: in a strict replay in a fresh JVM the target did something"
+                    + " that cannot be controlled:");
             default -> { }
         }
         find.verification().output().lines().forEach(line -> lines.add("    " + line));
@@ -207,7 +223,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
                 find.find().execution(), find.find().schedule().length(),
                 find.schedule() == null ? "" : ", saved in " + text(find.schedule().getParent()),
-                confirmed ? ", verified by strict replay in a fresh JVM" : "");
+                confirmed ? ", repeats in a fresh JVM" : "");
     }
 
     private boolean timeWasLimited() {

@@ -91,7 +91,7 @@ public record MinimizeReport(MinimizedFind result) {
         lines.add(headline());
         lines.addAll(table());
         if (result.verification().failed()) {
-            lines.add("  NOT VERIFIED: " + message() + ":");
+            lines.add("  DOES NOT REPEAT: " + message() + ":");
             result.verification().output().lines().forEach(line -> lines.add("    " + line));
         }
         for (Other other : result.others()) {
@@ -119,7 +119,7 @@ public record MinimizeReport(MinimizedFind result) {
                 Quantity.of(minimized.replays(), "replay"), minimized.nanos() / 1e9, early,
                 minimized.oneMinimal() ? ", 1-minimal" : "",
                 Boolean.TRUE.equals(result.verification().confirmed())
-                        ? ", verified by strict replay in a fresh JVM"
+                        ? ", repeats in a fresh JVM"
                         : "");
     }
 

@@ -19,6 +19,7 @@ public final class Disk {
     private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
     private int synced;
     private boolean mounted;
+    private boolean used;
     private Operation lethal;
     private int operationsLeft;
     private Runnable loss;
@@ -75,7 +76,13 @@ public final class Disk {
         return synced;
     }
 
+    /** Returns true if the node has read or written the disk in this execution. */
+    public boolean wasUsed() {
+        return used;
+    }
+
     private void fail(DiskError error, String what) {
+        used = true;
         if (!due.isEmpty() && due.remove(error)) {
             throw new DiskException(what);
         }
@@ -152,6 +159,7 @@ public final class Disk {
     /** Deletes all records and injected errors, as before the first boot. */
     public void wipe() {
         mounted = false;
+        used = false;
         journal.clear();
         due.clear();
         lethal = null;

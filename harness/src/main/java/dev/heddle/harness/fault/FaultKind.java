@@ -2,9 +2,11 @@ package dev.heddle.harness.fault;
 
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.world.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A fault that can be switched on. {@link Faults} lists all of them. */
 public final class FaultKind {
@@ -14,6 +16,7 @@ public final class FaultKind {
     private final Set<NetworkKind> networks;
     private final FaultKind cause;
     private final Standing standing;
+    private final Predicate<World> hasSubject;
 
     /** The group that decides which options switch a fault on. */
     private enum Standing {
@@ -33,7 +36,7 @@ public final class FaultKind {
      * @param moves the moves that cause the fault
      */
     FaultKind(String id, List<Verb> verbs, List<Move> moves) {
-        this(id, verbs, moves, EnumSet.allOf(NetworkKind.class), null, Standing.COMMON);
+        this(id, verbs, moves, EnumSet.allOf(NetworkKind.class), null, Standing.COMMON, world -> true);
     }
 
     /** Creates a fault with one kind of event line and one move. */
@@ -43,33 +46,44 @@ public final class FaultKind {
 
     private FaultKind(
             String id, List<Verb> verbs, List<Move> moves, Set<NetworkKind> networks, FaultKind cause,
-            Standing standing) {
+            Standing standing, Predicate<World> hasSubject) {
         this.id = id;
         this.verbs = List.copyOf(verbs);
         this.moves = List.copyOf(moves);
         this.networks = networks;
         this.cause = cause;
         this.standing = standing;
+        this.hasSubject = hasSubject;
     }
 
     /** Returns this fault, restricted to one kind of network. */
     FaultKind on(NetworkKind network) {
-        return new FaultKind(id, verbs, moves, EnumSet.of(network), cause, standing);
+        return new FaultKind(id, verbs, moves, EnumSet.of(network), cause, standing, hasSubject);
     }
 
     /** Returns a copy that is enabled only in executions that also enable {@code other}. */
     FaultKind after(FaultKind other) {
-        return new FaultKind(id, verbs, moves, networks, other, standing);
+        return new FaultKind(id, verbs, moves, networks, other, standing, hasSubject);
     }
 
     /** Returns this fault, switched on only on request because a correct target may fail to tolerate it. */
     FaultKind harsh() {
-        return new FaultKind(id, verbs, moves, networks, cause, Standing.HARSH);
+        return new FaultKind(id, verbs, moves, networks, cause, Standing.HARSH, hasSubject);
     }
 
     /** Returns this fault, switched on only by name because hardly any target tolerates it. */
     FaultKind byzantine() {
-        return new FaultKind(id, verbs, moves, networks, cause, Standing.BYZANTINE);
+        return new FaultKind(id, verbs, moves, networks, cause, Standing.BYZANTINE, hasSubject);
+    }
+
+    /** Returns this fault, which acts only in executions that meet a condition. */
+    FaultKind actingIf(Predicate<World> condition) {
+        return new FaultKind(id, verbs, moves, networks, cause, standing, condition);
+    }
+
+    /** Returns false if an execution that has ended had nothing that the fault acts on, such as a disk. */
+    public boolean canHaveActed(World world) {
+        return hasSubject.test(world);
     }
 
     /** Returns the name on the command line. */

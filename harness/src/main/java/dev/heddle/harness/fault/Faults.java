@@ -10,12 +10,15 @@ import dev.heddle.harness.world.Fire;
 import dev.heddle.harness.world.Postpone;
 import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.Run;
+import dev.heddle.harness.world.World;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -90,6 +93,18 @@ public final class Faults {
         return ALL.stream()
                 .filter(kind -> kind.moves().stream().anyMatch(move -> move.name().equals(name)))
                 .findFirst();
+    }
+
+    /** Returns the names of the faults that have acted in an execution of a search, which has ended. */
+    public static SortedSet<String> actedIn(World world) {
+        Set<String> chosen = world.history().faultMoves();
+        SortedSet<String> acted = new TreeSet<>();
+        for (FaultKind kind : world.faultFree() ? List.<FaultKind>of() : ALL) {
+            if (kind.moves().stream().anyMatch(move -> chosen.contains(move.name())) && kind.canHaveActed(world)) {
+                acted.add(kind.id());
+            }
+        }
+        return acted;
     }
 
     /** Returns the command-line names of the faults, in the order of {@link #ALL}. */

@@ -71,7 +71,8 @@ public final class PartitionFault {
                     new Verb("heal n1 -> n2",
                             (form, rest) -> rest.equals("all") ? new HealAll() : form.pair(rest, Heal::new)),
                     new Verb("partition n1 n2 | n3 n4", PartitionFault::partition)),
-            List.of(CUT, SPLIT, HEAL));
+            List.of(CUT, SPLIT, HEAL))
+            .actingIf(world -> world.network().wasUsed());
 
     private PartitionFault() {}
 

@@ -58,7 +58,8 @@ public record ServiceFault(String node, int call) implements NodeAction {
     };
 
     public static final FaultKind KIND = new FaultKind(
-            "service", List.of(new Verb("fail-call n1 #2", ServiceFault::read)), List.of(NOW, LATER)).harsh();
+            "service", List.of(new Verb("fail-call n1 #2", ServiceFault::read)), List.of(NOW, LATER)).harsh()
+            .actingIf(world -> !world.simulated() || world.time().usesServices());
 
     /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
     private static List<Pending> calls(World world) {

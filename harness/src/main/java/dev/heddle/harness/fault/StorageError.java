@@ -26,7 +26,8 @@ public record StorageError(String node, DiskError error) implements NodeAction {
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("storage", new Verb("storage-error n1 write", StorageError::read), MOVE).harsh();
+            new FaultKind("storage", new Verb("storage-error n1 write", StorageError::read), MOVE).harsh()
+                    .actingIf(world -> world.nodes().stream().anyMatch(node -> node.disk().wasUsed()));
 
     private static Event read(Form form, String rest) {
         int space = rest.indexOf(' ');

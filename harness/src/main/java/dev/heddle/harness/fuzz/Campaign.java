@@ -14,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,14 +31,13 @@ public final class Campaign {
     private final ExecutionQueue queue;
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
-    /** The find with the lowest execution number, by cause. */
+    /** The find with the lowest execution number, by its kind. */
     private final Map<String, Find> finds = new HashMap<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final LongSupplier clock;
     private final Function<Thread, ThreadSample> sampler;
     private boolean covering;
-    private Function<Find, String> causes = Find::shape;
-    private Predicate<String> accepted = cause -> false;
+    private Set<String> accepted = Set.of();
     private long startNanos;
     private volatile boolean stopped;
     private volatile Throwable crash;
@@ -79,19 +77,22 @@ public final class Campaign {
     }
 
     /**
-     * Sets how finds are told apart. Call it before {@link #run}.
-     *
-     * @param causeOf returns a text that is equal for finds with the same cause; by default their shape
-     * @param isAccepted returns true for the cause of a violation that is only counted, so that the search goes on
+     * Only counts the violations with these {@linkplain Find#cause causes}, so that the search goes on. Call it before
+     * {@link #run}.
      */
-    public Campaign classifying(Function<Find, String> causeOf, Predicate<String> isAccepted) {
-        causes = causeOf;
-        accepted = isAccepted;
+    public Campaign accepting(Set<String> causes) {
+        accepted = Set.copyOf(causes);
         return this;
     }
 
-    String causeOf(Find find) {
-        return causes.apply(find);
+    /**
+     * Returns the kind of a find, of which the campaign keeps one. A long execution has few faults, and many bugs of a
+     * cluster violate its properties in the same way, so the kinds of fault count too.
+     */
+    private String kindOf(Find find) {
+        boolean byFaults = options.run().limits().timed() && find.outcome() instanceof Outcome.Violated violated
+                && violated.violation().kind().isEmpty();
+        return byFaults ? find.shape() + " " + FindCauses.faults(find.schedule()) : find.shape();
     }
 
     boolean isCovering() {
@@ -119,7 +120,7 @@ public final class Campaign {
         queue.stop();
     }
 
-    /** Returns the earliest find so far or, with keep-going, the earliest find of each cause. */
+    /** Returns the earliest find so far or, with keep-going, the earliest find of each kind. */
     public List<Find> finds() {
         synchronized (finds) {
             // Ignore finds after the first fatal find, because they depend on the number of workers.
@@ -171,12 +172,12 @@ public final class Campaign {
 
     private void keep(Find find) {
         synchronized (finds) {
-            finds.merge(causeOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
+            finds.merge(kindOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
         }
     }
 
     void found(Find find) {
-        if (ends(find) || !accepted.test(causeOf(find))) {
+        if (ends(find) || !accepted.contains(find.cause())) {
             keep(find);
             queue.found(find, !options.keepGoing() || ends(find));
         }

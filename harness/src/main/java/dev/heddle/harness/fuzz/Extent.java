@@ -1,5 +1,6 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.Quantity;
@@ -7,7 +8,9 @@ import dev.heddle.harness.world.World;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -15,24 +18,26 @@ import java.util.stream.Collectors;
  * The virtual time that executions covered, including their fair ends, and the reasons why they ended.
  *
  * @param ends the number of executions for each reason, without zeros
- * @param withFaults the number of executions in which a fault happened
+ * @param withFaults the number of executions in which a fault has acted
+ * @param faults the names of the faults that have acted
  * @param causes the number of executions that ended in a find, by its cause
  */
 public record Extent(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedMap<String, Long> causes) {
+        SortedSet<String> faults, SortedMap<String, Long> causes) {
     /** The extent of no executions. */
-    public static final Extent NONE = new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>());
+    public static final Extent NONE = new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeSet<>(), new TreeMap<>());
 
     /**
      * Returns the extent of the execution that a coordinator has just run.
      *
-     * @param cause the cause of its find, or null
+     * @param cause the cause of its violation, or an empty text
      */
     static Extent ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
+        SortedSet<String> faults = Faults.actedIn(coordinator.world());
         return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
-                coordinator.world().faultFree() ? 0 : 1, new TreeMap<>(cause == null ? Map.of() : Map.of(cause, 1L)));
+                faults.isEmpty() ? 0 : 1, faults, new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
     }
 
     Extent plus(Extent other) {
@@ -43,8 +48,10 @@ public record Extent(
         other.ends.forEach((end, count) -> sum.merge(end, count, Long::sum));
         SortedMap<String, Long> found = new TreeMap<>(causes);
         other.causes.forEach((cause, count) -> found.merge(cause, count, Long::sum));
+        SortedSet<String> acted = new TreeSet<>(faults);
+        acted.addAll(other.faults);
         return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
-                Math.max(longestMillis, other.longestMillis), sum, withFaults + other.withFaults, found);
+                Math.max(longestMillis, other.longestMillis), sum, withFaults + other.withFaults, acted, found);
     }
 
     /** Returns the number of executions that ended for a reason. */

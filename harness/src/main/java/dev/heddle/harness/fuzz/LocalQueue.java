@@ -34,11 +34,10 @@ public final class LocalQueue implements ExecutionQueue {
 
     @Override
     public long next() {
-        if (stopped || clock.getAsLong() - startNanos > timeNanos) {
-            return -1;
-        }
         long number = next.getAndAdd(step);
-        return number < bound.get() ? number : -1;
+        // The first execution always runs, so that a slow start does not use up a short time limit.
+        boolean inTime = number < step || clock.getAsLong() - startNanos <= timeNanos;
+        return !stopped && inTime && number < bound.get() ? number : -1;
     }
 
     @Override

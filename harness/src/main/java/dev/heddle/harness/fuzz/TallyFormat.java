@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Writes the counts of executions as text, for other processes. Each line has a name and values, with tabs between. */
 public final class TallyFormat {
@@ -24,6 +26,7 @@ public final class TallyFormat {
         lines.add(line("virtual-millis", extent.totalMillis(), extent.shortestMillis(), extent.longestMillis()));
         extent.ends().forEach((end, count) -> lines.add(line("ended", end, count)));
         lines.add(line("with-faults", extent.withFaults()));
+        extent.faults().forEach(fault -> lines.add(line("fault", fault)));
         extent.causes().forEach((cause, count) -> lines.add(line("cause", cause, count)));
         tally.undecided().forEach((id, count) -> lines.add(line("undecided", id, count)));
         if (tally.unjudged() != null) {
@@ -53,6 +56,7 @@ public final class TallyFormat {
         SortedMap<String, Long> undecided = new TreeMap<>();
         SortedMap<String, String> unjudged = null;
         SortedMap<String, Long> causes = new TreeMap<>();
+        SortedSet<String> faults = new TreeSet<>();
         Coverage coverage = null;
         for (String line : lines) {
             String[] parts = line.split("\t", -1);
@@ -65,6 +69,7 @@ public final class TallyFormat {
                 case "virtual-millis" -> Arrays.setAll(millis, i -> Long.parseLong(parts[i + 1]));
                 case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
                 case "with-faults" -> numbers[5] = Long.parseLong(parts[1]);
+                case "fault" -> faults.add(parts[1]);
                 case "cause" -> causes.put(parts[1], Long.parseLong(parts[2]));
                 case "undecided" -> undecided.put(parts[1], Long.parseLong(parts[2]));
                 case "judged" -> unjudged = new TreeMap<>();
@@ -74,7 +79,7 @@ public final class TallyFormat {
                 default -> { }
             }
         }
-        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], causes);
+        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], faults, causes);
         return new Tally(
                 numbers[0], numbers[1], numbers[2], numbers[3], extent, undecided, unjudged, coverage, numbers[4]);
     }

@@ -1,9 +1,11 @@
 package dev.heddle.harness.fuzz;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +16,8 @@ import java.util.stream.Stream;
  * @param processCpuNanos the CPU time that the whole process has used
  * @param loadedClasses the number of classes that the process has loaded
  */
-record ThreadSample(Activity activity, long wallNanos, long cpuNanos, long processCpuNanos, long loadedClasses) {
+record ThreadSample(
+        Activity activity, long wallNanos, long cpuNanos, long processCpuNanos, long loadedClasses, Heap heap) {
     /** The maximum time that counts between two samples, because the machine may have been suspended. */
     static final long LONGEST_GAP_NANOS = 200_000_000L;
 
@@ -36,6 +39,14 @@ record ThreadSample(Activity activity, long wallNanos, long cpuNanos, long proce
         SUSPENDED
     }
 
+    /**
+     * The use of the heap.
+     *
+     * @param allocatedBytes the memory that the thread has allocated
+     * @param collectorNanos the time that the garbage collectors of the process have taken
+     */
+    record Heap(long allocatedBytes, long collectorNanos) {}
+
     static ThreadSample of(Thread thread) {
         long id = thread.getId();
         return new ThreadSample(
@@ -43,7 +54,15 @@ record ThreadSample(Activity activity, long wallNanos, long cpuNanos, long proce
                 WallClock.nanos(),
                 THREADS.getThreadCpuTime(id),
                 ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos(),
-                ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
+                ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount(),
+                heap(id));
+    }
+
+    private static Heap heap(long thread) {
+        long millis = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime).sum();
+        long bytes = THREADS instanceof com.sun.management.ThreadMXBean own ? own.getThreadAllocatedBytes(thread) : 0;
+        return new Heap(bytes, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     private static Activity activity(ThreadInfo info) {
@@ -89,8 +108,14 @@ record ThreadSample(Activity activity, long wallNanos, long cpuNanos, long proce
         } else if (!waits) {
             return own;
         }
+        return chanceOfAnyThreadSince(earlier);
+    }
+
+    /** Returns the CPU time of the process since an earlier sample, or the wall-clock time if the process is idle. */
+    long chanceOfAnyThreadSince(ThreadSample earlier) {
+        long elapsed = wallNanos - earlier.wallNanos;
         long process = processCpuNanos - earlier.processCpuNanos;
-        return Math.min(isIdle(process, elapsed) ? elapsed : process, LONGEST_GAP_NANOS);
+        return Math.min(isIdle(process, elapsed) ? elapsed : Math.min(process, elapsed), LONGEST_GAP_NANOS);
     }
 
     private static boolean isIdle(long cpuNanos, long elapsedNanos) {

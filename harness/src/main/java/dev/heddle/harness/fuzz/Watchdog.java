@@ -3,10 +3,11 @@ package dev.heddle.harness.fuzz;
 import dev.heddle.harness.world.ExecutionThreads;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Detects a thread that hangs in one step: in a handler, or while the target opens.
+ * Detects work that makes no progress, such as a handler that does not return or a test that does not end.
  *
  * <p>It measures CPU time, so a busy machine causes no false alarm. Loading classes is progress, and a thread that a
  * debugger has stopped does not hang. See {@link ThreadSample} for threads that wait.
@@ -15,69 +16,112 @@ public final class Watchdog {
     /** The step in which the target and its actor system are created. */
     public static final long OPENING = -1;
 
-    /** The time after which a handler counts as hanging: 10 s, or the system property {@code heddle.hangAfter}. */
-    public static final long LIMIT_NANOS =
-            Durations.nanos(System.getProperty("heddle.hangAfter", "")).orElse(10_000_000_000L);
+    /** The system property that changes the limits. */
+    public static final String PROPERTY = "heddle.hangAfter";
 
-    /** The limit for opening, which starts an actor system and may read files. */
-    public static final long OPENING_LIMIT_NANOS = 3 * LIMIT_NANOS;
+    private static final long DEFAULT_LIMIT_NANOS = 10_000_000_000L;
+
+    /** The factor by which work of many steps may take longer than one handler. */
+    private static final int MANY_STEPS = 3;
+
+    /** The memory that work has to allocate before the time of the garbage collector counts as its own. */
+    private static final long FILLS_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final Thread first;
-    private final LongSupplier steps;
+    private final Progress progress;
     private final Function<Thread, ThreadSample> sampler;
     private Thread thread;
     private ThreadSample last;
-    private long step;
+    private long position;
     private long spentNanos;
+    private long allocatedBytes;
 
     /**
-     * Creates a watchdog.
+     * A measure of the progress of some work.
      *
-     * @param first the thread that the work begins in; an execution may go on in others
-     * @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens
+     * @param position a number that changes with each advance, and is 0 while nothing runs
+     * @param limit returns the limit for the work at a position
      */
-    public Watchdog(Thread first, LongSupplier steps) {
-        this(first, steps, ThreadSample::of);
+    public record Progress(LongSupplier position, LongFunction<Limit> limit) {
+
+        /** @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens */
+        public static Progress ofSteps(LongSupplier steps) {
+            Limit handler = Limit.ofStep("a handler has been running", "make the handler return: it loops, or waits"
+                    + " for something that cannot happen while it runs; if it only needs more time, start the JVM"
+                    + " with -D" + PROPERTY + "=60s");
+            Limit opening = new Limit(MANY_STEPS * Math.max(handler.nanos(), DEFAULT_LIMIT_NANOS),
+                    "the target has been starting", "make the scenario's method and its constructors return: they"
+                            + " loop, or wait for something that never happens");
+            return new Progress(steps, step -> step == OPENING ? opening : handler);
+        }
     }
 
-    Watchdog(Thread first, LongSupplier steps, Function<Thread, ThreadSample> sampler) {
+    /**
+     * The CPU time that some work may take, and the words that report an excess.
+     *
+     * @param activity a clause that the time completes, such as "a handler has been running"
+     */
+    public record Limit(long nanos, String activity, String remedy) {
+
+        /** Returns the limit of one step: 10 s, or the value of the system property {@link #PROPERTY}. */
+        public static Limit ofStep(String activity, String remedy) {
+            return new Limit(
+                    Durations.nanos(System.getProperty(PROPERTY, "")).orElse(DEFAULT_LIMIT_NANOS), activity, remedy);
+        }
+
+        /** Returns the limit of longer work, such as a whole test. */
+        public static Limit ofManySteps(String activity, String remedy) {
+            return ofStep(activity, remedy).times(MANY_STEPS);
+        }
+
+        /** Returns a limit that is longer by a factor. */
+        public Limit times(int factor) {
+            return new Limit(factor * nanos, activity, remedy);
+        }
+
+        private UncontrolledBehavior exceededBy(Thread thread) {
+            long millis = nanos / 1_000_000L;
+            return UncontrolledBehavior.overLimit(
+                    activity + " for " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms"), remedy,
+                    new UncontrolledBehavior.HangingThread(thread));
+        }
+    }
+
+    /** Creates a watchdog of single steps; see {@link Progress#ofSteps}. */
+    public Watchdog(Thread first, LongSupplier steps) {
+        this(first, Progress.ofSteps(steps), ThreadSample::of);
+    }
+
+    /** @param first the thread that the work begins in; an execution may go on in others */
+    Watchdog(Thread first, Progress progress, Function<Thread, ThreadSample> sampler) {
         this.first = first;
-        this.steps = steps;
+        this.progress = progress;
         this.sampler = sampler;
     }
 
-    /** Returns a report if the current step has reached its limit, or null. Must be called several times a second. */
+    /** Returns a report if the work has reached its limit, or null. Must be called several times a second. */
     public UncontrolledBehavior check() {
-        long current = steps.getAsLong();
-        Thread running = ExecutionThreads.runningFor(first);
-        if (current != step || running != thread || current == 0) {
-            step = current;
-            thread = running;
+        long current = progress.position().getAsLong();
+        if (current != position || current == 0) {
+            position = current;
             last = null;
             return null;
         }
-        ThreadSample sample = sampler.apply(thread);
-        spentNanos = last == null || sample.hasLoadedClassesSince(last)
-                ? 0
-                : spentNanos + sample.chanceNanosSince(last);
+        Thread running = ExecutionThreads.runningFor(first);
+        ThreadSample sample = sampler.apply(running);
+        if (last == null || sample.hasLoadedClassesSince(last)) {
+            spentNanos = 0;
+            allocatedBytes = 0;
+        } else if (running != thread) {
+            spentNanos += sample.chanceOfAnyThreadSince(last);
+        } else {
+            allocatedBytes += sample.heap().allocatedBytes() - last.heap().allocatedBytes();
+            long collectorNanos = sample.heap().collectorNanos() - last.heap().collectorNanos();
+            spentNanos += sample.chanceNanosSince(last) + (allocatedBytes > FILLS_HEAP_BYTES ? collectorNanos : 0);
+        }
+        thread = running;
         last = sample;
-        long limit = step == OPENING ? OPENING_LIMIT_NANOS : LIMIT_NANOS;
-        return spentNanos < limit ? null : uncontrolled(limit / 1_000_000L);
-    }
-
-    private UncontrolledBehavior uncontrolled(long millis) {
-        String time = millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
-        Throwable where = new UncontrolledBehavior.HangingThread(thread);
-        return step == OPENING
-                ? new UncontrolledBehavior(
-                        "the target has been starting for " + time,
-                        "make the scenario's method and its constructors return: they loop, or wait"
-                                + " for something that never happens",
-                        where)
-                : new UncontrolledBehavior(
-                        "a handler has been running for " + time,
-                        "make the handler return: it loops, or waits for something that cannot happen while it runs; if"
-                                + " it only needs more time, start the JVM with -Dheddle.hangAfter=60s",
-                        where);
+        Limit limit = progress.limit().apply(position);
+        return spentNanos < limit.nanos() ? null : limit.exceededBy(thread);
     }
 }

@@ -27,6 +27,7 @@ final class Worker extends Thread {
     private final Coverage coverage = new Coverage();
     private final Heartbeat heartbeat = new Heartbeat();
     private volatile Coordinator coordinator;
+    private volatile boolean abandoned;
     private volatile long current;
     private volatile long executions;
     private volatile long deliveries;
@@ -40,7 +41,7 @@ final class Worker extends Thread {
         this.campaign = campaign;
         options = campaign.options();
         current = -1;
-        watchdog = new Watchdog(this, heartbeat, campaign.sampler());
+        watchdog = new Watchdog(this, Watchdog.Progress.ofSteps(heartbeat), campaign.sampler());
     }
 
     @Override
@@ -57,8 +58,9 @@ final class Worker extends Thread {
                 }
             }
         } catch (Throwable unexpected) {
-            // Any exception must end the campaign and be reported.
-            campaign.crashed(unexpected);
+            if (!abandoned) {
+                campaign.crashed(unexpected);
+            }
         }
     }
 
@@ -69,7 +71,7 @@ final class Worker extends Thread {
         Outcome outcome = run(execution);
         deliveries = deliveries + coordinator.world().deliveries();
         Find find = outcome instanceof Outcome.Passed ? null : find(outcome);
-        extent = extent.plus(Extent.ofLast(coordinator, find == null ? null : campaign.causeOf(find)));
+        extent = extent.plus(Extent.ofLast(coordinator, find == null ? "" : find.cause()));
         for (ClientEvent event : coordinator.world().clients()) {
             if (event instanceof ClientEvent.Answered) {
                 answers = answers + 1;
@@ -104,19 +106,30 @@ final class Worker extends Thread {
         try {
             Header own = h.withSeed(coordinator.world().seed())
                     .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
-            return new Find(current, outcome, new Schedule(own, coordinator.events()));
+            Schedule schedule = new Schedule(own, coordinator.events());
+            return new Find(current, outcome, schedule, outcome instanceof Outcome.Violated violated
+                    ? FindCauses.of(violated.violation(), violated.liveness() ? "" : coordinator.lastStep(), schedule)
+                    : "");
         } catch (HookError unwritable) {
             return new Find(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
     }
 
-    /** Returns the current execution as a find. Leaves out the events if creating their texts hangs as well. */
+    /**
+     * Aborts the current execution, and returns it as a find. Leaves out the events if creating their texts hangs as
+     * well.
+     */
     Find hung(UncontrolledBehavior uncontrolled) {
         Outcome outcome = new Outcome.Rejected(uncontrolled);
         try {
             return HangGuard.call(() -> find(outcome), () -> 1);
         } catch (Exception unwritable) {
             return new Find(Math.max(current, 0), outcome, new Schedule(options.header(), List.of()));
+        } finally {
+            abandoned = true;
+            if (coordinator != null) {
+                coordinator.world().threads().abort();
+            }
         }
     }
 

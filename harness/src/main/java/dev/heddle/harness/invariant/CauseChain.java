@@ -27,8 +27,7 @@ public final class CauseChain {
      * @param text renders one cause
      */
     public static String causes(Throwable thrown, Function<Throwable, String> text) {
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        List<Throwable> chain = of(UnreadableException.unlessReadable(thrown)).takeWhile(seen::add).toList();
+        List<Throwable> chain = distinct(thrown);
         StringBuilder causes = new StringBuilder();
         for (int i = 1; i < chain.size(); i++) {
             if (!chain.get(i - 1).toString().contains(chain.get(i).toString())) {
@@ -36,6 +35,12 @@ public final class CauseChain {
             }
         }
         return causes.toString();
+    }
+
+    /** Returns an exception and its causes, each only once. */
+    public static List<Throwable> distinct(Throwable thrown) {
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        return of(UnreadableException.unlessReadable(thrown)).takeWhile(seen::add).toList();
     }
 
     private static Stream<Throwable> of(Throwable thrown) {

@@ -17,6 +17,16 @@ public sealed interface ClientEvent {
     /** A command was sent: for the first time, as a retry, or as a duplicate made by the network. */
     record Invoked(int operation, String client, int node, String text) implements ClientEvent {}
 
-    /** A client received an answer. A command can have several answers. */
-    record Answered(int operation, String client, int node, String text) implements ClientEvent {}
+    /**
+     * A client received an answer. A command can have several answers.
+     *
+     * @param error true if the answer only says that the system has failed, like the HTTP status 503
+     */
+    record Answered(int operation, String client, int node, String text, boolean error) implements ClientEvent {
+
+        /** Creates an answer that is no error. */
+        public Answered(int operation, String client, int node, String text) {
+            this(operation, client, node, text, false);
+        }
+    }
 }

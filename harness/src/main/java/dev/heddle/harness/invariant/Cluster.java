@@ -62,6 +62,11 @@ public interface Cluster {
         return true;
     }
 
+    /** Returns true if an actor has sent a change to its journal or store in this execution. */
+    default boolean hasPersisted() {
+        return false;
+    }
+
     /** Returns the unhandled exception of a node in the last step, or null. */
     Failure failure();
 

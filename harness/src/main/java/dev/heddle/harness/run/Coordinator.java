@@ -11,6 +11,7 @@ import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.At;
 import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.UncontrolledBehavior;
@@ -248,6 +249,13 @@ public final class Coordinator implements AutoCloseable {
         } finally {
             HEARTBEAT.setOpaque(this, 0L);
         }
+    }
+
+    /** Returns the kind of message, timer or task that the last step handled, or an empty text. */
+    public String lastStep() {
+        StringBuilder kind = new StringBuilder();
+        system.observe(() -> kind.append(world.history().current() instanceof Pending last ? last.kind() : ""));
+        return kind.toString();
     }
 
     /** Returns the commands and faults of an execution in simulated time, including a final event. */

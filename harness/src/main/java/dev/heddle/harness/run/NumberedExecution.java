@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.strategy.FewFaults;
@@ -22,9 +23,16 @@ import java.util.Optional;
  * @param number the number, from 0
  */
 public record NumberedExecution(long seed, long number) {
+    /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
+    enum Part { FEW_FAULTS, PREEMPTIONS, PHASES, TIMES }
+
     /** Returns the generator for all choices of the strategy. */
     public Rng rng() {
         return Rng.ofExecution(seed, number);
+    }
+
+    Rng rng(Part part) {
+        return Rng.ofExecution(Mix64.mix(seed, part.ordinal()), number);
     }
 
     /** Returns the execution's strategy, with a warm-up, an end and, in simulated time, a time for each choice. */
@@ -33,10 +41,10 @@ public record NumberedExecution(long seed, long number) {
         Preferences preferences = target.preferences();
         boolean simulated = coordinator.world().simulated();
         Optional<FewFaults> few = FewFaults.draw(settings, simulated ? preferences.reaction() : Duration.ZERO, limits,
-                Rng.ofExecution(Long.reverse(~seed), number));
+                rng(Part.FEW_FAULTS));
         Strategy preempting = new WithPreemptions(factory.create(few.map(FewFaults::rest).orElse(settings), rng()),
-                Rng.ofExecution(Long.reverseBytes(~seed), number));
-        Rng phases = Rng.ofExecution(~seed, number);
+                rng(Part.PREEMPTIONS));
+        Rng phases = rng(Part.PHASES);
         WithEnd ending = WithEnd.of(preempting, phases, limits, target.settleMillis(), preferences.settleShare());
         if (!simulated) {
             return new WarmUp(ending, phases, 0);
@@ -49,7 +57,7 @@ public record NumberedExecution(long seed, long number) {
     }
 
     private Strategy timed(Strategy strategy, Preferences preferences) {
-        return new InSimulatedTime(strategy, Rng.ofExecution(Long.reverse(seed), number), preferences.reaction());
+        return new InSimulatedTime(strategy, rng(Part.TIMES), preferences.reaction());
     }
 
     /** Runs the execution. */

@@ -114,6 +114,11 @@ final class ObservedCluster implements Cluster {
     }
 
     @Override
+    public boolean hasPersisted() {
+        return cluster.hasPersisted();
+    }
+
+    @Override
     public long lastFaultNanos() {
         return cluster.lastFaultNanos();
     }

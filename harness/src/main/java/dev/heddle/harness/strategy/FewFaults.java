@@ -159,6 +159,7 @@ public final class FewFaults {
         if (count == 0) {
             return List.of();
         }
+        world.history().choseFault(move.name());
         Action first = move.at(world, rng.nextInt(count), rng);
         List<ExternalAction> faults = Stream.concat(Stream.of(first), move.atOnce(world, first, rng).stream())
                 .map(fault -> ((ExternalAction) fault).lasting(rng.nextBetween(1, (int) reactionMillis))).toList();
@@ -177,6 +178,7 @@ public final class FewFaults {
         open.remove(fault);
         ExternalAction repair = fault.repair();
         if (repair instanceof Recover) {
+            world.history().choseFault(Recover.KIND.id());
             open.removeIf(other -> repair.equals(other.repair()));
         }
         return Stream.concat(Stream.of(repair), open.stream().filter(repair::ends).distinct()).toList();

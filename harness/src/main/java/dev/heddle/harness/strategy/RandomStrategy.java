@@ -63,6 +63,9 @@ final class RandomStrategy implements Strategy {
                 chances[drawn] = 0;
                 drawn = draw();
             } else {
+                if (moves[drawn].fault()) {
+                    world.history().choseFault(move.name());
+                }
                 List<Action> following = move.atOnce(world, action, rng);
                 if (!following.isEmpty()) {
                     atOnce.addAll(following);

@@ -103,7 +103,8 @@ public final class ScheduleReplay implements Strategy {
 
     /** Returns true for commands, faults and the fair end, which a search begins only once the system is ready. */
     private static boolean needsReadiness(Event event) {
-        return event instanceof Event.External && !(event instanceof Boot || event instanceof ScaleOut.Reserve);
+        return event instanceof Event.External
+                && !(event instanceof Boot || event instanceof ScaleOut.Reserve || event instanceof Preempt);
     }
 
     /** Records a divergence if the last action's fault did not happen. */

@@ -1,12 +1,13 @@
 package dev.heddle.harness.suite;
 
-import dev.heddle.harness.invariant.UnreadableException;
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.StableText;
-import java.util.ArrayList;
+import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,58 +16,86 @@ import java.util.stream.Stream;
  * @param type the simple name of the exception's class
  * @param message the exception's message in one line, or an empty text
  * @param place the innermost line of the user's code, or an empty text
- * @param stack the stack trace, without the frames of Heddle
+ * @param stack the top of the stack trace, without the frames of Heddle
+ * @param causes the exception's causes, one in each line with its place
  */
-public record TestFailure(String type, String message, String place, List<String> stack) {
+public record TestFailure(String type, String message, String place, List<String> stack, List<String> causes) {
     /** The id of the invariant that a failed test violates. */
     public static final String INVARIANT = "test-passes";
 
+    /** The type of the failure of a test that has exceeded a limit. */
+    public static final String LIVELOCK = "livelock";
+
     private static final int MAX_MESSAGE = 300;
-    private static final int MAX_FRAMES = 25;
+    private static final int MAX_FRAMES = 8;
 
     public TestFailure {
         stack = List.copyOf(stack);
+        causes = List.copyOf(causes);
     }
 
     /**
+     * Describes an exception.
+     *
      * @param thrown null if the framework has reported no exception
-     * @param places returns the innermost line of the user's code in a stack
+     * @param places returns the innermost line of the user's code in a stack, or an empty text
      */
-    static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> places) {
+    public static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> places) {
         if (thrown == null) {
-            return new TestFailure("failure", "", "", List.of());
+            return new TestFailure("failure", "", "", List.of(), List.of());
         }
-        Throwable readable = UnreadableException.unlessReadable(thrown);
-        String message = StableText.of(Objects.toString(readable.getMessage(), "")).strip().replaceAll("\\s+", " ");
-        List<String> stack = new ArrayList<>();
-        String place = "";
-        for (Throwable cause = readable; cause != null && stack.size() < 4 * MAX_FRAMES; cause = cause.getCause()) {
-            place = place.isEmpty() ? places.apply(cause.getStackTrace()) : place;
-            stack.add((cause == readable ? "" : "caused by ") + cause);
-            Stream.of(cause.getStackTrace()).filter(frame -> !frame.getClassName().startsWith("dev.heddle.jvm."))
-                    .limit(MAX_FRAMES)
-                    .forEach(frame -> stack.add("  at " + frame.getClassName() + "." + frame.getMethodName()
-                            + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")"));
-        }
-        return new TestFailure(readable.getClass().getSimpleName(),
-                shortened(message), place, stack);
+        List<Throwable> chain = CauseChain.distinct(thrown);
+        Function<Throwable, String> placeOf = one -> places.apply(one.getStackTrace());
+        Throwable top = chain.get(0);
+        return new TestFailure(top.getClass().getSimpleName(), message(top),
+                chain.stream().map(placeOf).filter(place -> !place.isEmpty()).findFirst().orElse(""), frames(top),
+                chain.stream().skip(1).map(cause -> "caused by "
+                        + text(cause.getClass().getSimpleName(), message(cause)) + at(placeOf.apply(cause))).toList());
     }
 
-    /** Cuts the middle out of a long message, because some frameworks put the values at its end. */
-    private static String shortened(String message) {
+    /** Describes a test that has exceeded a limit, as a livelock does. */
+    static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> places) {
+        return new TestFailure(LIVELOCK, excess.what(), places.apply(excess.culprit().getStackTrace()),
+                frames(excess.culprit()), List.of());
+    }
+
+    private static List<String> frames(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace()).filter(frame -> !frame.getClassName().startsWith("dev.heddle.jvm."))
+                .limit(MAX_FRAMES)
+                .map(frame -> "  at " + frame.getClassName() + "." + frame.getMethodName()
+                        + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                .toList();
+    }
+
+    /** Returns a message in one line. Cuts the middle out of a long one, because values are often at its end. */
+    private static String message(Throwable thrown) {
+        String message = StableText.of(Objects.toString(thrown.getMessage(), "")).strip().replaceAll("\\s+", " ");
         return message.length() <= MAX_MESSAGE
                 ? message
                 : message.substring(0, MAX_MESSAGE / 2) + " … " + message.substring(message.length() - MAX_MESSAGE / 2);
     }
 
-    /** Returns the type and the message. */
-    public String text() {
+    private static String text(String type, String message) {
         return message.isEmpty() ? type : type + ": " + message;
+    }
+
+    private static String at(String place) {
+        return place.isEmpty() ? "" : " (at " + place + ")";
+    }
+
+    /** Returns the type and the message, followed by a line for each cause. */
+    public List<String> lines() {
+        return Stream.concat(Stream.of(text(type, message)), causes.stream()).toList();
+    }
+
+    /** Returns the type and the message, the stack, and the causes. */
+    public List<String> linesWithStack() {
+        return Stream.of(List.of(text(type, message)), stack, causes).flatMap(List::stream).toList();
     }
 
     /** Returns the failure as a violation. Failures of the same type at the same line have the same shape. */
     public Violation violation() {
         return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
-                text() + (place.isEmpty() ? "" : " (at " + place + ")"));
+                text(type, message) + at(place) + causes.stream().map(", "::concat).collect(Collectors.joining()));
     }
 }

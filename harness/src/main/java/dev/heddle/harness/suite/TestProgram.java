@@ -16,7 +16,7 @@ public final class TestProgram {
     private final TestFramework framework;
     private final TestSelection selection;
     private final Predicate<String> application;
-    private TestProgress progress = new TestProgress(() -> 0);
+    private volatile TestProgress progress = new TestProgress(() -> 0);
 
     /** @param application accepts the names of the user's own classes */
     public TestProgram(Class<?> type, TestFramework framework, TestSelection selection, Predicate<String> application) {
@@ -30,6 +30,14 @@ public final class TestProgram {
     public static boolean isTestThread(String owner) {
         return owner.equals(NODE) || owner.startsWith(NODE + "/Time-limited_test")
                 || owner.startsWith(NODE + "/junit-timeout-thread");
+    }
+
+    /**
+     * Returns the factor by which the limits of a test are longer in an execution. Only the fixed order, whose seed is
+     * 0, has the plain limits. So a test that nearly reaches them there does not appear to be flaky.
+     */
+    public static int patience(long seed) {
+        return seed == 0 ? 1 : 3;
     }
 
     public ClassLoader loader() {
@@ -64,9 +72,11 @@ public final class TestProgram {
                 .findFirst().orElse("");
     }
 
-    /** Returns the description of an exception that has failed a test. */
-    public TestFailure failure(Throwable thrown) {
-        return TestFailure.of(thrown, this::place);
+    /** Returns the description of a test's failure. */
+    public TestFailure failure(TestResult result) {
+        return result.uncontrolled() == null
+                ? TestFailure.of(result.thrown(), this::place)
+                : TestFailure.ofExcess(result.uncontrolled(), this::place);
     }
 
     /** Returns the invariant that a test does not fail. */
@@ -83,7 +93,7 @@ public final class TestProgram {
                     TestResult result = progress.results().get(test);
                     return result == null || result.status() != TestResult.Status.FAILED
                             ? null
-                            : failure(result.thrown()).violation();
+                            : failure(result).violation();
                 };
             }
         };

@@ -21,7 +21,7 @@ public final class TestProgress {
     private final List<Caught> caught = new ArrayList<>();
     private String running;
     private long firstStep;
-    private int count;
+    private volatile int count;
     private UncontrolledBehavior uncontrolled;
     private Throwable hang;
     private boolean complete;
@@ -55,9 +55,15 @@ public final class TestProgress {
         if (over) {
             return;
         }
-        Throwable reason = hang != null ? hang : thrown;
-        TestResult.Status actual = uncontrolled != null ? TestResult.Status.REJECTED
-                : hang != null ? TestResult.Status.FAILED : status;
+        Throwable reason = thrown;
+        TestResult.Status actual = status;
+        if (uncontrolled != null) {
+            reason = uncontrolled.culprit();
+            actual = uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED;
+        } else if (hang != null) {
+            reason = hang;
+            actual = TestResult.Status.FAILED;
+        }
         results.merge(test, new TestResult(actual, reason, uncontrolled, firstStep, stepOf(reason)),
                 (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
         running = null;
@@ -80,7 +86,7 @@ public final class TestProgress {
         caught.add(new Caught(thrown, step.getAsLong()));
     }
 
-    /** Rejects the test that finishes next. */
+    /** Rejects the test that finishes next, or fails it if the behavior exceeds a limit. */
     public void refused(UncontrolledBehavior behavior) {
         uncontrolled = uncontrolled == null ? behavior : uncontrolled;
     }
@@ -91,9 +97,9 @@ public final class TestProgress {
         caught(where);
     }
 
-    /** Ends an execution that cannot go on. Rejects the running test, unless the cause has rejected one already. */
+    /** Ends an execution that cannot go on. Blames the running test, unless an earlier one may be the cause. */
     public void abandoned(UncontrolledBehavior behavior) {
-        if (results.values().stream().noneMatch(result -> result.status() == TestResult.Status.REJECTED)) {
+        if (results.values().stream().allMatch(result -> result.uncontrolled() == null)) {
             refused(behavior);
         }
         ended(false);
@@ -119,7 +125,7 @@ public final class TestProgress {
         return complete;
     }
 
-    /** Returns the number of results that were reported. */
+    /** Returns the number of results that were reported. Any thread may call this method. */
     public int count() {
         return count;
     }

@@ -6,7 +6,7 @@ import dev.heddle.harness.world.UncontrolledBehavior;
  * The result of one test in one execution.
  *
  * @param thrown the reason why the test has failed or was skipped, or null
- * @param uncontrolled the reason why the test was rejected, or null
+ * @param uncontrolled the reason why the test was rejected, or the limit that a failed test has exceeded; or null
  * @param firstStep the {@linkplain History#steps step} in which the test began
  * @param lastStep the step in which the test threw its exception, or else ended
  */

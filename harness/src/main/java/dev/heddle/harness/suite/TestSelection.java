@@ -32,8 +32,16 @@ public record TestSelection(String className, List<String> tests) {
      * also selects its method.
      */
     public boolean includes(String test) {
-        return tests.isEmpty() || tests.contains(test) || tests.contains(method(test))
-                || tests.stream().map(TestSelection::method).anyMatch(test::equals);
+        return tests.isEmpty() || tests.stream().anyMatch(selected -> isOf(test, selected) || isOf(selected, test));
+    }
+
+    /**
+     * Returns true if a test has the name of a method, or is one of its invocations. The name of an overloaded method
+     * has its parameters: {@code adds[int][2]} is an invocation of {@code adds[int]}.
+     */
+    public static boolean isOf(String test, String method) {
+        return test.equals(method) || method(test).equals(method)
+                || method.endsWith("]") && test.startsWith(method + "[");
     }
 
     /** Returns the name of a test without the numbers of its invocation. */

@@ -73,7 +73,7 @@ final class ClientHistory {
         Node node = response.from().node();
         if (response.operation() != Response.NO_OPERATION && node != null) {
             events.add(new ClientEvent.Answered(
-                    response.operation(), response.client().name(), node.index(), response.text()));
+                    response.operation(), response.client().name(), node.index(), response.text(), response.error()));
         }
     }
 }

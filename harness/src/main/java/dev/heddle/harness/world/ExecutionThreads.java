@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -18,6 +20,9 @@ import java.util.function.Consumer;
 public final class ExecutionThreads {
     /** The name of the threads that continue the loop. */
     public static final String NAME = "heddle-execution";
+
+    /** The number of executions in this JVM that were aborted, and have not ended yet. */
+    private static final AtomicInteger ABORTING = new AtomicInteger();
 
     /** A thread that waits for its turn. */
     public interface Waiter {
@@ -58,6 +63,7 @@ public final class ExecutionThreads {
     private long suspensions;
     private volatile Thread running;
     private volatile boolean over = true;
+    private volatile boolean aborted;
 
     /**
      * Runs an execution on the calling thread, and on others if code waits. All of them have ended on return.
@@ -80,7 +86,10 @@ public final class ExecutionThreads {
         started.forEach(ExecutionThreads::join);
         started.clear();
         idle.clear();
-        if (thrown instanceof Error error) {
+        if (aborted) {
+            ABORTING.decrementAndGet();
+            throw new CancellationException("the execution was aborted");
+        } else if (thrown instanceof Error error) {
             throw error;
         } else if (thrown != null) {
             throw (RuntimeException) thrown;
@@ -129,6 +138,27 @@ public final class ExecutionThreads {
         thrown = error;
     }
 
+    /**
+     * Ends the execution as soon as its code returns, waits or repeats a loop. {@link #run} then throws a
+     * {@link CancellationException}, and must not be called again. Any thread may call this method.
+     */
+    public synchronized void abort() {
+        if (!aborted && !over) {
+            ABORTING.incrementAndGet();
+            aborted = true;
+        }
+    }
+
+    /** Returns true if {@link #abort} was called. */
+    public boolean isAborted() {
+        return aborted;
+    }
+
+    /** Returns false if no execution in this JVM is being aborted. It is fast enough for every round of a loop. */
+    public static boolean anyIsAborting() {
+        return ABORTING.get() > 0;
+    }
+
     /** Returns true if another thread is about to continue the current step. */
     boolean isHandingOver() {
         return next != null;
@@ -152,7 +182,7 @@ public final class ExecutionThreads {
         boolean more = true;
         while (more) {
             try {
-                more = thrown == null && step.getAsBoolean();
+                more = thrown == null && !aborted && step.getAsBoolean();
             } catch (RuntimeException | Error e) {
                 thrown = e;
                 more = false;

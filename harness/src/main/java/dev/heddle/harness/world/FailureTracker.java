@@ -16,6 +16,7 @@ final class FailureTracker {
     private UncontrolledBehavior uncontrolled;
     private Deadlock deadlock;
     private boolean injecting;
+    private boolean injected;
     private boolean faultFree;
     private long lastFaultNanos;
 
@@ -31,6 +32,7 @@ final class FailureTracker {
         uncontrolled = null;
         faultFree = true;
         injecting = false;
+        injected = false;
         lastFaultNanos = 0;
     }
 
@@ -147,8 +149,14 @@ final class FailureTracker {
     void enters() {
         if (injecting) {
             injecting = false;
+            injected = true;
             faultHappened();
             throw new InjectedException();
         }
+    }
+
+    /** Returns true if a handler has thrown an injected exception. */
+    boolean hasInjected() {
+        return injected;
     }
 }

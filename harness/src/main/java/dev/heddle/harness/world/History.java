@@ -2,7 +2,10 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.schedule.Event;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The record of an execution. It contains references only; texts are created when they are needed. */
 public final class History {
@@ -10,9 +13,11 @@ public final class History {
     private final ArrayList<Pending> created = new ArrayList<>();
     private final ArrayList<Response> responses = new ArrayList<>();
     /** The number of messages, timers and tasks created before the current step. */
+    private final Set<String> faultMoves = new LinkedHashSet<>();
     private int createdBeforeStep;
     private int size;
     private boolean forgets;
+    private boolean persisted;
     private long steps;
     private Action current;
     private boolean currentIsChosen;
@@ -21,6 +26,8 @@ public final class History {
         performed.clear();
         created.clear();
         responses.clear();
+        faultMoves.clear();
+        persisted = false;
         createdBeforeStep = 0;
         size = 0;
         forgets = false;
@@ -105,17 +112,17 @@ public final class History {
 
     /** Returns the chosen actions in order, without the steps of the fair end. */
     public List<Action> performed() {
-        return java.util.Collections.unmodifiableList(performed);
+        return Collections.unmodifiableList(performed);
     }
 
     /** Returns all messages, timers and tasks in the order in which they were created. */
     public List<Pending> created() {
-        return java.util.Collections.unmodifiableList(created);
+        return Collections.unmodifiableList(created);
     }
 
     /** Returns the answers to clients, in order. */
     public List<Response> responses() {
-        return java.util.Collections.unmodifiableList(responses);
+        return Collections.unmodifiableList(responses);
     }
 
     /**
@@ -128,5 +135,23 @@ public final class History {
             events.add(performed.get(i).toEvent());
         }
         return events;
+    }
+
+    /** Records that a search has chosen a fault, by the name of its move. */
+    public void choseFault(String move) {
+        faultMoves.add(move);
+    }
+
+    /** Returns the names of the moves by which a search has chosen faults in this execution. */
+    public Set<String> faultMoves() {
+        return Collections.unmodifiableSet(faultMoves);
+    }
+
+    void persisted() {
+        persisted = true;
+    }
+
+    boolean hasPersisted() {
+        return persisted;
     }
 }

@@ -139,6 +139,11 @@ public final class Network {
         return isCut(from, to) && !isSevered(from, to);
     }
 
+    /** Returns true if a node has sent a message to another node in this execution. */
+    public boolean wasUsed() {
+        return channels.stream().anyMatch(channel -> channel.crossing() && channel.from().node() != null);
+    }
+
     /** Adds a message to its channel, or loses it if the connection is broken. */
     void add(Message message) {
         Channel channel = channel(message.from(), message.to());

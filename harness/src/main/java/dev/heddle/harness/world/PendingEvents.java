@@ -49,6 +49,10 @@ final class PendingEvents {
         time.reset(seed);
     }
 
+    History history() {
+        return history;
+    }
+
     Network network() {
         return network;
     }

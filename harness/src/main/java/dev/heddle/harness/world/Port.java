@@ -145,6 +145,11 @@ public final class Port {
         failures.enters();
     }
 
+    /** Returns true if a handler has thrown an injected exception in this execution. */
+    public boolean hasInjected() {
+        return failures.hasInjected();
+    }
+
     /** Reports an exception that left a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
         failures.failed(uncaught);
@@ -153,6 +158,11 @@ public final class Port {
     /** Returns false after the first fault. The target may drop messages then, and need not report them. */
     public boolean faultFree() {
         return failures.faultFree();
+    }
+
+    /** Reports that an actor has sent a change to its journal or store. */
+    public void persists() {
+        pendingEvents.history().persisted();
     }
 
     /** Reports a message that the target dropped. */

@@ -13,12 +13,24 @@ import java.util.stream.Stream;
  * @param what one line that describes the action and its origin
  * @param remedy one line that describes the fix
  * @param culprit an exception whose stack trace shows the place
+ * @param exceedsLimit true if the code has used too much time, memory or steps, as a livelock does; false if it needs
+ *     something that Heddle does not simulate
  */
-public record UncontrolledBehavior(String what, String remedy, Throwable culprit) {
+public record UncontrolledBehavior(String what, String remedy, Throwable culprit, boolean exceedsLimit) {
     private static final int MAX_LINES = 200;
 
     public UncontrolledBehavior {
         culprit = UnreadableException.unlessReadable(culprit);
+    }
+
+    /** Describes code that needs something that Heddle does not simulate. */
+    public UncontrolledBehavior(String what, String remedy, Throwable culprit) {
+        this(what, remedy, culprit, false);
+    }
+
+    /** Describes code that has used too much time, memory or steps. */
+    public static UncontrolledBehavior overLimit(String what, String remedy, Throwable culprit) {
+        return new UncontrolledBehavior(what, remedy, culprit, true);
     }
 
     /** The stack of a thread that does not return. */
@@ -58,15 +70,14 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
     /** Describes a step that sends in an endless loop. */
     static UncontrolledBehavior endless(String last, int count) {
         String what = "one step created " + count + " messages, timers and tasks; the last one is " + last;
-        return new UncontrolledBehavior(
-                what, "make the handler return: it creates them in an endless loop", new Throwable(what));
+        return overLimit(what, "make the handler return: it creates them in an endless loop", new Throwable(what));
     }
 
     /** Describes an actor that unstashes in an endless loop. */
     static UncontrolledBehavior endlessStash(String actor, int count, Failure first) {
         String what = actor + " handled " + count + " stashed or replayed messages in one step"
                 + (first == null ? "" : "; the first exception was " + first.cause());
-        return new UncontrolledBehavior(
+        return overLimit(
                 what,
                 "do not stash the same message endlessly; note that a restart unstashes all messages",
                 first == null ? new Throwable(what) : first.cause());

@@ -310,6 +310,11 @@ public final class World implements Cluster {
     }
 
     @Override
+    public boolean hasPersisted() {
+        return history.hasPersisted();
+    }
+
+    @Override
     public long lastFaultNanos() {
         return failures.lastFaultNanos();
     }

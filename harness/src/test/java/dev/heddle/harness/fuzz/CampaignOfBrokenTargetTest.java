@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a campaign handles misbehaving targets. */
 class CampaignOfBrokenTargetTest {
+    private static final long LIMIT_NANOS = 10_000_000_000L;
     @Test
     void anExceptionOfAWorkerSurfaces() {
         IllegalStateException broken = new IllegalStateException("the target does not open");
@@ -84,7 +85,7 @@ class CampaignOfBrokenTargetTest {
         Campaign campaign = campaign(() -> target, CampaignSetup.of(Bug.NONE, 10).with(target).options(), cpu);
         CampaignResult result = campaign.run(() -> {
             if (hanging.get() != null) {
-                cpu.addAndGet(Watchdog.LIMIT_NANOS);
+                cpu.addAndGet(LIMIT_NANOS);
             }
         });
         assertEquals(Ending.HUNG, result.ending());
@@ -132,10 +133,10 @@ class CampaignOfBrokenTargetTest {
             if (!campaign.finds().isEmpty()) {
                 noticed.countDown();
             } else if (hangs.getCount() == 0 && firstStepMayEnd.getCount() > 0 && ticks[0]++ == 2) {
-                cpu.set(Watchdog.LIMIT_NANOS / 2);
+                cpu.set(LIMIT_NANOS / 2);
                 firstStepMayEnd.countDown();
             } else if (secondStep.getCount() == 0 && ticks[1]++ == 2) {
-                cpu.set(Watchdog.LIMIT_NANOS);
+                cpu.set(LIMIT_NANOS);
             }
         });
         assertInstanceOf(Outcome.Violated.class, result.finds().get(0).outcome());
@@ -158,14 +159,14 @@ class CampaignOfBrokenTargetTest {
         Campaign campaign = campaign(targets, CampaignSetup.of(Bug.NONE, 10).options(), cpu);
         CampaignResult result = campaign.run(() -> {
             if (hanging.get() != null) {
-                cpu.addAndGet(Watchdog.OPENING_LIMIT_NANOS);
+                cpu.addAndGet(3 * LIMIT_NANOS);
             }
         });
         assertEquals(Ending.HUNG, result.ending());
         Find find = result.finds().get(0);
         assertEquals(0, find.schedule().events().size());
         UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Rejected.class, find.outcome()).uncontrolled();
-        long seconds = Watchdog.OPENING_LIMIT_NANOS / 1_000_000_000L;
+        long seconds = 3 * LIMIT_NANOS / 1_000_000_000L;
         assertEquals("the target has been starting for " + seconds + " s", uncontrolled.what());
         release.countDown();
         hanging.get().join();
@@ -190,7 +191,8 @@ class CampaignOfBrokenTargetTest {
     /** Returns a campaign whose workers all report the given CPU time. */
     private static Campaign campaign(Supplier<Target> targets, CampaignOptions options, AtomicLong cpu) {
         return new Campaign(targets, options, new LocalQueue(options, 0, 1), () -> 0,
-                worker -> new ThreadSample(ThreadSample.Activity.RUNNING, 0, cpu.get(), 0, 0));
+                worker -> new ThreadSample(ThreadSample.Activity.RUNNING, 0, cpu.get(), 0, 0,
+                        new ThreadSample.Heap(0, 0)));
     }
 
     private static void await(CountDownLatch latch) {

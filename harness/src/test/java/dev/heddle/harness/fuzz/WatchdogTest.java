@@ -16,24 +16,31 @@ import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Uses fake samples, 100 ms apart, so that the tests need not wait. */
 class WatchdogTest {
+    private static final long LIMIT_NANOS = 10_000_000_000L;
     private static final long LOOK_NANOS = 100_000_000L;
-    private static final long LOOKS = Watchdog.LIMIT_NANOS / LOOK_NANOS;
-    private static final long SECONDS = Watchdog.LIMIT_NANOS / 1_000_000_000L;
+    private static final long LOOKS = LIMIT_NANOS / LOOK_NANOS;
+    private static final long SECONDS = LIMIT_NANOS / 1_000_000_000L;
 
     private long wall;
     private long cpu;
     private long process;
     private long classes;
     private Activity activity = Activity.RUNNING;
+    private ThreadSample.Heap heap = new ThreadSample.Heap(0, 0);
     private long step = 7;
-    private final Watchdog watchdog = new Watchdog(Thread.currentThread(), () -> step, thread -> sample());
+    private final Watchdog watchdog = watching(() -> step);
+
+    private Watchdog watching(LongSupplier steps) {
+        return new Watchdog(Thread.currentThread(), Watchdog.Progress.ofSteps(steps), thread -> sample());
+    }
 
     private ThreadSample sample() {
-        return new ThreadSample(activity, wall, cpu, process, classes);
+        return new ThreadSample(activity, wall, cpu, process, classes, heap);
     }
 
     /** Samples an unchanging activity repeatedly. Returns the number of the sample that detects a hang, or 0. */
@@ -86,7 +93,7 @@ class WatchdogTest {
     @Test
     void aMachineThatWasSuspendedIsNoHang() {
         assertEquals(0, hangsAfter(Activity.WAITING, 0, 0, LOOKS / 2));
-        wall += 1000 * Watchdog.LIMIT_NANOS;
+        wall += 1000 * LIMIT_NANOS;
         assertEquals(0, hangsAfter(Activity.WAITING, 0, 0, LOOKS / 4));
     }
 
@@ -104,6 +111,15 @@ class WatchdogTest {
         assertEquals(0, hangsAfter(Activity.RUNNING, 1, 1, LOOKS - 1));
         classes++;
         assertTrue(hangsAfter(Activity.RUNNING, 1, 1, 5) > 0);
+    }
+
+    @Test
+    void theCollectorsTimeCountsOnlyForAThreadThatFillsTheHeap() {
+        assertEquals(0, hangsAfter(Activity.RUNNING, 0, 1, 2));
+        heap = new ThreadSample.Heap(1000, 2 * LIMIT_NANOS);
+        assertEquals(0, hangsAfter(Activity.RUNNING, 0, 1, 1));
+        heap = new ThreadSample.Heap(Runtime.getRuntime().maxMemory(), 4 * LIMIT_NANOS);
+        assertEquals(1, hangsAfter(Activity.RUNNING, 0, 1, 1));
     }
 
     @Test
@@ -132,11 +148,11 @@ class WatchdogTest {
         UncontrolledBehavior[] seen = new UncontrolledBehavior[1];
         try (Coordinator coordinator =
                 new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(), RunOptions.on(NetworkKind.FIFO))) {
-            Watchdog own = new Watchdog(Thread.currentThread(), coordinator::heartbeat, thread -> sample());
+            Watchdog own = watching(coordinator::heartbeat);
             coordinator.run(1, ScheduleReplay.lenient(Script.events("boot n1\n")), (action, world) -> {
                 own.check();
                 own.check();
-                cpu += Watchdog.LIMIT_NANOS;
+                cpu += LIMIT_NANOS;
                 seen[0] = own.check();
             });
         }

@@ -117,7 +117,7 @@ public final class ClassRewriter implements Opcodes {
             points.markPreemptions(type, method);
         }
         if (applicationOrLibrary && detail == Detail.FULL) {
-            points.markPolls(method);
+            points.markLoops(method);
         }
         statics.guardAccesses(method, detail == Detail.GUARDS_AT_ENTRY);
         callSites.rewrite(type, method);

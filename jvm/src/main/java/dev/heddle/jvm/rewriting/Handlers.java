@@ -19,6 +19,7 @@ public final class Handlers {
         END_INITIALIZER("endInitializer"),
         FAIL_INITIALIZER("failInitializer"),
         CAUGHT("caught"),
+        REPEAT("repeat"),
         POLL("poll"),
         OPERATION("operation"),
         ACCESS("access");

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,6 +11,8 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -34,10 +37,15 @@ final class PreemptionPoints implements Opcodes {
         this.classes = classes;
     }
 
-    /** Marks the operations by which a loop can notice that another thread has done something. */
-    void markPolls(MethodNode method) {
+    /** Marks the end of each loop, and the operations by which a loop can notice the work of another thread. */
+    void markLoops(MethodNode method) {
+        Set<LabelNode> earlier = new HashSet<>();
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (isPoll(instruction)) {
+            if (instruction instanceof LabelNode label) {
+                earlier.add(label);
+            } else if (instruction instanceof JumpInsnNode jump && earlier.contains(jump.label)) {
+                method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.REPEAT)));
+            } else if (isPoll(instruction)) {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.POLL)));
             }
         }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -103,7 +104,11 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
                         dependsOnLocale(other.region(), targets, first) ? Suspects.LOCALE : null);
             }
         }
-        return verdict(recorded.steps(), compared, difference);
+        Optional<String> unrepeatable = difference == null ? plan.unrepeatable(target) : Optional.empty();
+        return unrepeatable.isPresent()
+                ? new Verdict(ExitCode.DIVERGED, "not the same in a replay of its schedule: " + unrepeatable.get(),
+                        recorded.steps(), compared, null)
+                : verdict(recorded.steps(), compared, difference);
     }
 
     private static Verdict verdict(long steps, List<String> compared, Difference difference) {

@@ -1,6 +1,7 @@
 package dev.heddle.runner.audit;
 
 import dev.heddle.harness.audit.Recording;
+import dev.heddle.harness.audit.RoundTrip;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Watchdog;
@@ -20,6 +21,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The executions that an audit repeats.
@@ -67,6 +70,21 @@ public record AuditPlan(
             IOException cause = e instanceof IOException io ? io : ((UncheckedIOException) e).getCause();
             throw new UsageException("the recording '" + path + "' cannot be written (" + FileErrors.to(path, cause)
                     + "); name another file with --record FILE", e);
+        }
+    }
+
+    /** Returns the first random execution that its own schedule does not repeat, with the difference. */
+    public Optional<String> unrepeatable(Target instance) {
+        if (schedule != null) {
+            return Optional.empty();
+        }
+        FuzzSettings own = settings.withWorkload(instance.workload());
+        try (RoundTrip trip = HangGuard.open(
+                () -> new RoundTrip(instance, instance.invariants(target.invariants()), options, target.header()))) {
+            return HangGuard.call(() -> IntStream.range(0, executions).boxed()
+                    .flatMap(i -> trip.difference(i, strategy, own)
+                            .map(text -> "execution " + i + ": " + text).stream())
+                    .findFirst(), trip::heartbeat);
         }
     }
 

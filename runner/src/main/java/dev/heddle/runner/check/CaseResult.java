@@ -51,7 +51,7 @@ public record CaseResult(Status status, String message, List<String> details) {
     static CaseResult rejected(UncontrolledBehavior uncontrolled, String where, String replay) {
         List<String> next = new ArrayList<>();
         if (uncontrolled.hangs()) {
-            next.add("a thread that hangs cannot be stopped: it keeps running until its JVM ends");
+            next.add("if the thread hangs within the JDK or a runtime, it keeps running until its JVM ends");
         }
         next.addAll(replaying(replay));
         return failed(List.of("rejected: " + uncontrolled.what(), "  " + where), uncontrolled.details(), next);

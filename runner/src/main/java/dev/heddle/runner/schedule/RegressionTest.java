@@ -15,7 +15,7 @@ import java.util.Set;
 public record RegressionTest(ScheduleFile file, Path corpus) {
     /** File names that are too general for a corpus. */
     private static final Set<String> PLAIN = Set.of(
-            "found.schedule", "minimized.schedule", "unverified.schedule", "unverified-minimized.schedule");
+            "found.schedule", "minimized.schedule", "unrepeatable.schedule", "unrepeatable-minimized.schedule");
 
     public RegressionTest {
         String scenario = file.schedule().header().target();

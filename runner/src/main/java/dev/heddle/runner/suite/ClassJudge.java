@@ -5,7 +5,6 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -20,18 +19,20 @@ final class ClassJudge implements AutoCloseable {
     private static final ReadWriteLock ISOLATION = new ReentrantReadWriteLock(true);
 
     private final TestExecutor executor;
+    private final PlainResults plain;
     private final Consumer<String> notes;
     private final BooleanSupplier stopped;
 
     /** @param stopped returns true if the run has to end early */
-    ClassJudge(List<Path> classPath, Consumer<String> notes, BooleanSupplier stopped) {
-        executor = new TestExecutor(classPath);
+    ClassJudge(TestClasses classes, PlainResults plain, Consumer<String> notes, BooleanSupplier stopped) {
+        executor = new TestExecutor(classes, stopped);
+        this.plain = plain;
         this.notes = notes;
         this.stopped = stopped;
     }
 
     /**
-     * Returns the verdicts of the selected tests, and saves their failures.
+     * Returns the verdicts of the selected tests, and saves their failures. A class that cannot be run has failed.
      *
      * @throws UsageException if the class path is not usable, or a schedule that is replayed does not fit
      */
@@ -39,14 +40,13 @@ final class ClassJudge implements AutoCloseable {
         executor.load();
         FailureFiles files = new FailureFiles(options, notes);
         try {
-            ClassRun first = new ClassRun(executor, selection, files, stopped);
-            List<TestVerdict> verdicts = holding(ISOLATION.readLock(), first);
-            if (first.wasRepeatable()) {
-                return verdicts;
+            ClassRun.Result run = holding(ISOLATION.readLock(), new ClassRun(executor, selection, files, stopped));
+            if (!run.repeatable() && !stopped.getAsBoolean()) {
+                // Another class may have caused the failure, through a file or through the static state of a library.
+                executor.reload();
+                run = holding(ISOLATION.writeLock(), new ClassRun(executor, selection, files, stopped));
             }
-            // Another class may have caused the failure, through a file or through the static state of a library.
-            executor.reload();
-            return holding(ISOLATION.writeLock(), new ClassRun(executor, selection, files, stopped));
+            return stopped.getAsBoolean() ? run.verdicts() : plain.compared(run);
         } catch (RuntimeException | LinkageError | HookError e) {
             if (e instanceof UsageException usage && options.executions() == 0) {
                 throw usage;
@@ -56,21 +56,21 @@ final class ClassJudge implements AutoCloseable {
         }
     }
 
-    private static List<TestVerdict> holding(Lock lock, ClassRun run) {
+    private static ClassRun.Result holding(Lock lock, ClassRun run) {
         lock.lock();
         try {
-            return run.verdicts();
+            return run.run();
         } finally {
             lock.unlock();
         }
     }
 
-    private static TestVerdict notRun(TestSelection selection, Throwable cause) {
+    static TestVerdict notRun(TestSelection selection, Throwable cause) {
         boolean unloadable = cause instanceof UsageException || cause instanceof LinkageError;
         List<String> details = unloadable ? List.of() : Stream.concat(
                 Stream.of("this is a bug in Heddle; please report it with these lines:"),
                 new UncontrolledBehavior("", "", cause).stack().stream()).toList();
-        return new TestVerdict(selection.className(), TestProgress.FIXTURE, TestVerdict.Kind.REJECTED,
+        return new TestVerdict(selection.className(), TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
                 new TestVerdict.Executions(0, 0, null, 0),
                 "cannot be run: " + (cause instanceof UsageException ? cause.getMessage() : cause), details, null);
     }

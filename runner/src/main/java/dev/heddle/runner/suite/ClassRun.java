@@ -9,25 +9,41 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** One run of a test class, which turns the results of its executions into verdicts. */
 final class ClassRun {
-    private static final int STACK_LINES = 8;
+    /** The real time for explaining one failure. It does not affect the test's outcome. */
+    private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final TestExecutor executor;
     private final TestSelection selection;
     private final FailureFiles files;
     private final BooleanSupplier stopped;
+
+    /** The tests that have failed in all orders, and can run on the plain runtime without a rejected test. */
+    private final Set<String> comparable = new LinkedHashSet<>();
+
+    private final Set<String> overLimit = new HashSet<>();
     private boolean repeatable = true;
     private double secondsPerTest;
 
-    /** For each test that has ended on the plain runtime, true if it has passed. Null until it is needed. */
-    private Map<String, Boolean> plain;
+    /**
+     * The verdicts of a class.
+     *
+     * @param comparable the tests that failed in all orders, and did nothing that Heddle has refused
+     * @param overLimit the tests that failed because they exceeded a limit
+     * @param repeatable false if a failure has not occurred again in the same order
+     */
+    record Result(List<TestVerdict> verdicts, Set<String> comparable, Set<String> overLimit, boolean repeatable) {}
 
     /** @param stopped returns true if the run has to end early */
     ClassRun(TestExecutor executor, TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
@@ -37,10 +53,13 @@ final class ClassRun {
         this.stopped = stopped;
     }
 
-    List<TestVerdict> verdicts() {
+    Result run() {
         long start = WallClock.nanos();
         Map<String, TestTally> tallies = ClassSearch.run(executor, selection, files.options(), stopped);
         TestTally ofFixture = Objects.requireNonNullElseGet(tallies.remove(TestProgress.FIXTURE), TestTally::new);
+        if (stopped.getAsBoolean()) {
+            tallies.values().removeIf(TestTally::isEmpty);
+        }
         secondsPerTest = (WallClock.nanos() - start) / 1e9 / Math.max(1, tallies.size());
         TestVerdict fixture = verdict(TestProgress.FIXTURE, ofFixture);
         boolean sound = fixture.message().isEmpty();
@@ -49,12 +68,9 @@ final class ClassRun {
             TestVerdict own = verdict(test, tally);
             verdicts.add(sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
         });
-        return verdicts;
-    }
-
-    /** Returns false if a failure has not occurred again in the same order. */
-    boolean wasRepeatable() {
-        return repeatable;
+        // A fixture cannot run by itself, and each test runs with it.
+        comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
+        return new Result(verdicts, comparable, overLimit, repeatable);
     }
 
     private TestVerdict afterFixture(TestVerdict fixture, TestVerdict own, TestTally tally) {
@@ -79,15 +95,25 @@ final class ClassRun {
 
     private TestVerdict failure(String test, TestTally tally) {
         Path found = files.saveSchedule(test, tally.failing);
-        if (stopped.getAsBoolean()) {
-            return failure(test, tally, new Diagnosis(null, null, false, List.of()), found);
-        } else if (!executor.replay(tally.failing.order(), test).failed(test)) {
-            repeatable = false;
-            return of(test, Kind.REJECTED, tally, "failed once, but not when the same order was replayed", List.of(
-                    tally.failing.failures().get(test).violation().detail(),
-                    "fix: look for state that outlives an execution, such as a file with a fixed name"));
+        Diagnosis none = new Diagnosis(null, null, tally.passing != null, List.of());
+        if (tally.failing.excess(test) != null) {
+            // Each replay would use up the limit again.
+            overLimit.add(test);
+            return failure(test, tally, none, found);
         }
-        Diagnosis diagnosis = Diagnosis.of(executor, test, tally, files.options());
+        boolean repeats = stopped.getAsBoolean() || executor.replay(tally.failing.order(), test).failed(test);
+        if (stopped.getAsBoolean()) {
+            return failure(test, tally, none, found);
+        } else if (!repeats) {
+            repeatable = false;
+            List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
+            details.add("fix: look for state that outlives an execution, such as a file with a fixed name");
+            return of(test, Kind.FLAKY, tally, "failed once, but not when the same order was replayed", details);
+        }
+        Diagnosis diagnosis = executor
+                .within(EXPLAINING_NANOS, () -> Diagnosis.of(executor, test, tally, files.options()))
+                .orElseGet(() -> new Diagnosis(null, null, tally.passing != null,
+                        List.of("There was no time to minimize and explain this order.")));
         return failure(test, tally, diagnosis,
                 diagnosis.failing() == null ? found : files.saveSchedule(test, diagnosis.failing().trial()));
     }
@@ -97,15 +123,18 @@ final class ClassRun {
         Trial failing = diagnosis.failing() == null ? tally.failing : diagnosis.failing().trial();
         TestFailure failure = failing.failures().get(test);
         boolean passes = tally.failures < tally.executions || diagnosis.passesSomehow();
-        List<String> details = new ArrayList<>(List.of(failure.text()));
-        details.addAll(passes ? diagnosis.lines() : alwaysFails(test, failure));
+        boolean explained = passes && diagnosis.failing() != null && !diagnosis.lines().isEmpty();
+        List<String> details = new ArrayList<>(explained ? failure.lines() : failure.linesWithStack());
+        details.addAll(passes ? diagnosis.lines() : List.of());
+        Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
+        if (!passes && tally.rejection == null && tally.executions > 0) {
+            comparable.add(test);
+        }
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
         Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay);
-        Optional.ofNullable(schedule).ifPresent(saved -> details.add("replay it with: " + replay));
-        Optional.ofNullable(page).ifPresent(saved -> details.add("look at it: " + saved));
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
         return new TestVerdict(selection.className(), test, flaky ? Kind.FLAKY : Kind.FAILED, executions(tally),
-                frequency(tally, passes), details, new TestVerdict.Saved(schedule, page));
+                frequency(tally, passes), details, new TestVerdict.Saved(schedule, page, replay));
     }
 
     private static String frequency(TestTally tally, boolean passes) {
@@ -116,18 +145,6 @@ final class ClassRun {
         }
         String orders = tally.executions == 1 ? "the fixed order" : "all " + Quantity.of(tally.executions, "order");
         return "fails in " + orders + (passes ? ", but passes in others" : "");
-    }
-
-    /** Returns the stack of a failure, and tells if the plain runtime has the failure too. */
-    private List<String> alwaysFails(String test, TestFailure failure) {
-        List<String> lines = new ArrayList<>(failure.stack().stream().skip(1).limit(STACK_LINES).toList());
-        if (!stopped.getAsBoolean()) {
-            plain = plain == null ? PlainRun.results(selection, files.options().classPath()) : plain;
-            lines.add(!plain.containsKey(test) ? "It could not be compared with the plain runtime."
-                    : plain.get(test) ? "It passes on the plain runtime, so the difference is probably Heddle's own."
-                    : "It does not pass on the plain runtime either.");
-        }
-        return lines;
     }
 
     private TestVerdict of(String test, Kind outcome, TestTally tally, String message, List<String> details) {

@@ -22,14 +22,17 @@ import java.util.function.BooleanSupplier;
 final class ClassSearch {
     private final TestExecutor executor;
     private final SuiteOptions options;
+    private final BooleanSupplier stopped;
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
 
     /** The names by which the framework can select tests, in order. */
     private final Set<String> known = new LinkedHashSet<>();
-    private final Set<String> rejected = new LinkedHashSet<>();
+    /** The tests that were rejected or have exceeded a limit, each with its trial. They do not run again. */
+    private final Map<String, Trial> retired = new LinkedHashMap<>();
     private TestSelection selection;
 
-    private ClassSearch(TestExecutor executor, TestSelection selection, SuiteOptions options) {
+    private ClassSearch(TestExecutor executor, TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
+        this.stopped = stopped;
         this.executor = executor;
         this.selection = selection;
         this.options = options;
@@ -38,13 +41,13 @@ final class ClassSearch {
     /** Returns the results by the names of the tests. A test that never ran has an empty tally. */
     static Map<String, TestTally> run(
             TestExecutor executor, TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
-        ClassSearch search = new ClassSearch(executor, selection, options);
+        ClassSearch search = new ClassSearch(executor, selection, options, stopped);
         options.kept().forEach(search::replayIfSelected);
         for (int i = 0; i < options.executions() && !search.isOver() && !stopped.getAsBoolean(); i++) {
             search.execute(i);
         }
         search.known.stream().filter(test -> !covers(search.tallies.keySet(), test)).forEach(search::tally);
-        search.rejected.forEach(search::rejectOtherInvocations);
+        search.retired.forEach(search::rejectOtherInvocations);
         return search.tallies;
     }
 
@@ -66,19 +69,19 @@ final class ClassSearch {
     }
 
     private boolean isOver() {
-        return rejected.contains(TestProgress.FIXTURE) || !rejected.isEmpty() && without(rejected).isEmpty();
+        return retired.containsKey(TestProgress.FIXTURE) || !retired.isEmpty() && without(retired.keySet()).isEmpty();
     }
 
     /** Runs the tests in one order. If a test is rejected or does not end, runs that order again without the test. */
     private void execute(int number) {
         Set<String> counted = new HashSet<>();
-        Set<String> leftOut = new HashSet<>(rejected);
+        Set<String> leftOut = new HashSet<>(retired.keySet());
         boolean again = true;
-        while (again) {
+        while (again && !stopped.getAsBoolean()) {
             TestSelection next = leftOut.isEmpty() ? selection : selection.with(without(leftOut));
             Trial trial = executor.search(next, "", new NumberedExecution(options.seed(), number));
             TestProgress progress = trial.progress();
-            if (!progress.isComplete() && progress.planned().isEmpty() && learnNames()) {
+            if (!progress.isComplete() && progress.planned().isEmpty() && !stopped.getAsBoolean() && learnNames()) {
                 continue;
             }
             known.addAll(progress.planned().isEmpty() ? trial.tests() : progress.planned());
@@ -93,11 +96,14 @@ final class ClassSearch {
         }
     }
 
-    /** Returns the tests that were rejected, and the test that has ended the execution early. */
-    private static List<String> obstacles(Trial trial) {
+    /** Returns the tests that have retired in a trial or, if there are none, the test that has ended it early. */
+    private List<String> obstacles(Trial trial) {
         List<String> tests = trial.tests();
-        return tests.stream().filter(test -> trial.rejection(test) != null
-                || !trial.progress().isComplete() && test.equals(tests.get(tests.size() - 1))).toList();
+        List<String> uncontrolled = tests.stream().filter(test -> trial.uncontrolled(test) != null).toList();
+        if (!uncontrolled.isEmpty()) {
+            return uncontrolled.stream().filter(retired::containsKey).toList();
+        }
+        return trial.progress().isComplete() || tests.isEmpty() ? List.of() : List.of(tests.get(tests.size() - 1));
     }
 
     /** Selects all tests by name, so that a framework can tell which test hangs. Returns false if that fails. */
@@ -110,12 +116,12 @@ final class ClassSearch {
         return !selection.tests().isEmpty();
     }
 
-    /** Counts new results. After a rejected test, counts only rejections, because that test may affect the others. */
+    /** Counts new results. A test that retires may affect the later ones, so only their rejections count. */
     private void count(Trial trial, int number, Set<String> counted) {
         boolean trusted = true;
         for (String test : trial.tests()) {
-            if (trial.rejection(test) != null) {
-                rejected.add(test);
+            if (trial.rejection(test) != null || trusted && trial.excess(test) != null) {
+                retired.put(test, trial);
                 trusted = false;
             } else if (!trusted) {
                 tally(test);
@@ -127,14 +133,13 @@ final class ClassSearch {
         }
     }
 
-    /** Rejects all invocations of a method that was left out, because a framework cannot leave out just one. */
-    private void rejectOtherInvocations(String invocation) {
-        String method = TestSelection.method(invocation);
-        tallies.forEach((test, tally) -> {
-            if (known.contains(method) && TestSelection.method(test).equals(method)) {
-                tally.rejection = tallies.get(invocation).rejection;
-            }
-        });
+    /** Rejects all invocations of a rejected method, because a framework cannot leave out just one. */
+    private void rejectOtherInvocations(String invocation, Trial trial) {
+        for (String method : trial.rejection(invocation) == null ? Set.<String>of() : known) {
+            tallies.keySet().stream()
+                    .filter(test -> TestSelection.isOf(invocation, method) && TestSelection.isOf(test, method))
+                    .forEach(test -> tally(test).rejection = trial.rejection(invocation));
+        }
     }
 
     private List<String> without(Set<String> tests) {
@@ -143,7 +148,7 @@ final class ClassSearch {
 
     /** Returns true if a set has a test, or one of its invocations. */
     private static boolean covers(Set<String> tests, String test) {
-        return tests.contains(test) || tests.stream().map(TestSelection::method).anyMatch(test::equals);
+        return tests.stream().anyMatch(one -> TestSelection.isOf(one, test));
     }
 
     private TestTally tally(String test) {

@@ -27,16 +27,20 @@ record Diagnosis(
         Examples examples = new Examples(tally.failing, tally.passing);
         TestSelection selection = examples.failing.order().selection();
         if (examples.passing == null && tally.executions < FEWEST_ORDERS && !tally.kept) {
-            examples = search(executor, test, selection, options.seed(), FEWEST_ORDERS, examples, examples.failing);
+            // The other tests of a large class would take most of the time.
+            TestSelection alone = selection.with(List.of(test));
+            boolean failsAlone = executor.replay(new Order(alone, 0, List.of()), test).failedAs(examples.failing, test);
+            examples = search(executor, test, failsAlone ? alone : selection, options.seed(), FEWEST_ORDERS, examples,
+                    examples.failing);
         }
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
-            Examples alone = search(executor, test, selection.with(List.of(test)), options.seed(),
+            Examples byItself = search(executor, test, selection.with(List.of(test)), options.seed(),
                     Math.max(FEWEST_ORDERS, options.executions()), new Examples(null, null), examples.failing);
-            if (alone.isComplete() && tally.executions == 1 && !alone.failing.order().deviations().isEmpty()) {
+            if (byItself.isComplete() && tally.executions == 1 && !byItself.failing.order().deviations().isEmpty()) {
                 // Only the fixed order was asked for, so the failure of another order would explain the wrong thing.
                 return unexplained(executor, test, examples);
             }
-            examples = alone.isComplete() ? alone : examples;
+            examples = byItself.isComplete() ? byItself : examples;
         }
         return examples.passing == null && !tally.kept
                 ? unexplained(executor, test, examples)

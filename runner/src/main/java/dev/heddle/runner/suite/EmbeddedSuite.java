@@ -7,7 +7,6 @@ import dev.heddle.runner.Choices;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.PropertyNames;
-import dev.heddle.runner.check.TestClassPath;
 import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.check.Verdict;
 import java.lang.ref.Cleaner;
@@ -48,6 +47,9 @@ public final class EmbeddedSuite {
     /**
      * Returns the verdicts of some tests. Returns none if a schedule of another class is to be replayed.
      *
+     * <p>These verdicts replace the build's ordinary run. So a rejected test runs on the plain runtime, and gets that
+     * result.
+     *
      * @param tests the names of the tests; empty for all
      * @param executions the number of orders, unless a setting replaces it
      * @param settings returns the value of a property, or null
@@ -57,13 +59,14 @@ public final class EmbeddedSuite {
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
         SuiteOptions options = options(type, executions, settings);
         Queue<ClassJudge> idle = IDLE.computeIfAbsent(type.getClassLoader(), EmbeddedSuite::closedWith);
+        PlainResults plain = new PlainResults(new PlainRun(options.classes(), TestLog::print)::run);
         ClassJudge judge = Objects.requireNonNullElseGet(
-                idle.poll(), () -> new ClassJudge(options.classPath(), TestLog::print, () -> false));
+                idle.poll(), () -> new ClassJudge(options.classes(), plain, TestLog::print, () -> false));
         try (TestLog log = new TestLog(type.getSimpleName(), "replaying")) {
             if (options.executions() > 0) {
                 log.begins("running in up to " + Quantity.of(options.executions(), "order"));
             }
-            return judge.judge(new TestSelection(type.getName(), tests), options);
+            return plain.withRejectedTestsRun(judge.judge(new TestSelection(type.getName(), tests), options));
         } finally {
             idle.add(judge);
         }
@@ -91,7 +94,7 @@ public final class EmbeddedSuite {
                 .map(text -> (int) PropertyNames.number("heddle.executions", text)).orElse(executions));
         Optional<Schedule> only = setting.apply("heddle.schedule").map(SuiteOptions::read);
         BuildTool tool = BuildTool.present();
-        return new SuiteOptions(TestClassPath.of(type), seed, only.isPresent() ? 0 : orders,
+        return new SuiteOptions(TestClasses.of(type), seed, only.isPresent() ? 0 : orders,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(Path.of(SuiteOptions.CORPUS))),
                 tool.output().resolve("heddle").resolve("test"), file -> tool.replay(type.getName(), "*", file));
     }

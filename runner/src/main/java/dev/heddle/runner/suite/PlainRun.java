@@ -1,8 +1,9 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.schedule.Escapes;
-import dev.heddle.harness.suite.TestFramework;
+import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
@@ -10,72 +11,162 @@ import dev.heddle.runner.check.TestClassPath;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs tests once on the plain runtime, in a child JVM whose main class this is. */
 public final class PlainRun {
-    /** The real time after which the remaining tests are given up. */
-    private static final long LIMIT_SECONDS = 120;
+    private static final long POLL_MILLIS = 100;
 
-    /** The first line of the results. The tests' own output comes before it. */
-    private static final String RESULTS = "--- the results of the tests ---";
-    private static final String PASSED = "passed ";
-    private static final String FAILED = "failed ";
+    /** The file of the system properties, which a build tool may have set without flags. */
+    private static final String PROPERTIES = "properties";
 
-    private PlainRun() {}
+    /** The file that has the status of each test, followed by the lines of its failure. */
+    private static final String RESULTS = "results";
 
-    /** Returns, for each test that has ended, true if it has passed. Returns nothing if the JVM could not run. */
-    static Map<String, Boolean> results(TestSelection selection, List<Path> classPath) {
-        List<String> arguments = new ArrayList<>(List.of(joined(classPath), selection.className()));
-        arguments.addAll(selection.tests());
-        // A build tool such as sbt has Heddle in a class loader, not on the class path of its JVM.
-        FreshJvm jvm = new FreshJvm(PlainRun.class.getName(), joined(TestClassPath.of(PlainRun.class)));
+    private final TestClasses classes;
+    private final Consumer<String> notes;
+
+    // A build tool such as sbt has Heddle in a class loader, not on the class path of its JVM.
+    private final FreshJvm jvm = new FreshJvm(PlainRun.class.getName(), joined(TestClassPath.of(PlainRun.class)));
+
+    /**
+     * The result of one test.
+     *
+     * @param failure the exception with its stack and causes; empty unless the test has failed
+     */
+    record Result(TestResult.Status status, List<String> failure) {}
+
+    /** @param notes receives a line for each run, before it begins */
+    PlainRun(TestClasses classes, Consumer<String> notes) {
+        this.classes = classes;
+        this.notes = notes;
+    }
+
+    /**
+     * Runs the named tests with their fixtures, and no other test of their class.
+     *
+     * @param reason the reason for the run, as the end of a sentence
+     * @param limit the real time after which a test fails, and the remaining tests are given up
+     * @return the results by the names of the tests; empty if the JVM has ended before the tests
+     */
+    Map<String, Result> run(TestSelection selection, String reason, Duration limit) {
+        String tests = selection.tests().isEmpty() ? "" : "#" + String.join(", #", selection.tests());
+        notes.accept("running " + selection.className() + tests + " on the plain runtime, " + reason);
         try {
-            return jvm.run(List.of(), arguments).out().lines().dropWhile(line -> !line.equals(RESULTS)).skip(1)
-                    .filter(line -> line.startsWith(PASSED) || line.startsWith(FAILED))
-                    .collect(Collectors.toMap(line -> Escapes.unescape(line.substring(PASSED.length())),
-                            line -> line.startsWith(PASSED), Boolean::logicalAnd));
-        } catch (IOException e) {
+            Path folder = jvm.folders().create("heddle-plain-");
+            try {
+                write(folder.resolve(PROPERTIES), System.getProperties());
+                jvm.run(List.of(classes.assertions() ? "-ea" : "-da"), Stream.concat(
+                        Stream.of(joined(classes.path()), "" + folder, "" + limit, selection.className()),
+                        selection.tests().stream()).toList());
+                return results(read(folder.resolve(RESULTS)));
+            } finally {
+                jvm.folders().delete(folder);
+            }
+        } catch (IOException noResults) {
             return Map.of();
         }
+    }
+
+    /** Kills the JVMs of all runs. Any thread may call this method. */
+    void kill() {
+        jvm.abandonAll();
     }
 
     private static String joined(List<Path> classPath) {
         return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** @param arguments the class path, the name of a class, and the names of its selected tests */
-    public static void main(String[] arguments) throws ClassNotFoundException, InterruptedException {
-        PrintStream out = System.out;
-        ClassLoader loader = new PlainClassLoader(TargetClassPath.parseClassPath(arguments[0]));
-        Thread.currentThread().setContextClassLoader(loader);
-        Class<?> type = loader.loadClass(arguments[1]);
-        TestSelection selection = new TestSelection(arguments[1], Stream.of(arguments).skip(2).toList());
-        TestFramework frameworks = TestLoader.frameworks(loader);
-        TestProgress progress = new TestProgress(() -> 0);
-        Thread tests = new Thread(() -> {
-            frameworks.run(type, selection, progress);
-            progress.ended(true);
-        }, "main");
-        tests.start();
-        tests.join(TimeUnit.SECONDS.toMillis(LIMIT_SECONDS));
-        Trial trial = new Trial(null, progress, Map.of(), 0);
-        Set<String> ended = new TreeSet<>(trial.tests());
-        if (progress.isComplete()) {
-            ended.add(TestProgress.FIXTURE);
+    private static Map<String, Result> results(Properties texts) {
+        Map<String, Result> results = new TreeMap<>();
+        for (String test : texts.stringPropertyNames()) {
+            List<String> lines = texts.getProperty(test).lines().toList();
+            results.put(test, new Result(TestResult.Status.valueOf(lines.get(0)), lines.subList(1, lines.size())));
         }
-        out.println(System.lineSeparator() + RESULTS);
-        ended.forEach(test -> out.println((trial.passed(test) ? PASSED : FAILED) + Escapes.escape(test)));
-        out.flush();
-        Runtime.getRuntime().halt(0);
+        return results;
+    }
+
+    private static void write(Path file, Properties values) throws IOException {
+        Properties texts = new Properties();
+        values.stringPropertyNames().forEach(name -> texts.put(name, values.getProperty(name, "")));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            texts.store(out, null);
+        }
+    }
+
+    private static Properties read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            Properties values = new Properties();
+            values.load(in);
+            return values;
+        }
+    }
+
+    /** @param arguments the class path, the folder of the files, the time limit, a class, and its selected tests */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        read(Path.of(arguments[1], PROPERTIES)).forEach(System.getProperties()::putIfAbsent);
+        Duration limit = Duration.parse(arguments[2]);
+        TestSelection selection = new TestSelection(arguments[3], Stream.of(arguments).skip(4).toList());
+        ClassLoader loader = new PlainClassLoader(TargetClassPath.parseClassPath(arguments[0]));
+        TestProgress progress = new TestProgress(() -> 0);
+        Thread tests = new Thread(() -> runTests(selection, loader, progress), "main");
+        tests.setContextClassLoader(loader);
+        tests.start();
+        await(tests, progress, limit);
+        Properties results = new Properties();
+        progress.results().forEach((test, result) -> results.put(test, text(result)));
+        write(Path.of(arguments[1], RESULTS), results);
+        // Shutdown hooks stop containers and servers, but they may hang too.
+        CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> Runtime.getRuntime().halt(0));
+        System.exit(0);
+    }
+
+    private static String text(TestResult result) {
+        return result.status() + (result.status() == TestResult.Status.FAILED
+                ? "\n" + String.join("\n", TestFailure.of(result.thrown(), stack -> "").linesWithStack())
+                : "");
+    }
+
+    private static void runTests(TestSelection selection, ClassLoader loader, TestProgress progress) {
+        try {
+            TestLoader.frameworks(loader).run(loader.loadClass(selection.className()), selection, progress);
+        } catch (Throwable thrown) {
+            progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, thrown);
+        }
+    }
+
+    /** Waits until the tests have ended, or one of them has reached the limit. */
+    private static void await(Thread tests, TestProgress progress, Duration limit) throws InterruptedException {
+        int finished = 0;
+        long sinceNanos = WallClock.nanos();
+        while (tests.isAlive() && WallClock.nanos() - sinceNanos < limit.toNanos()) {
+            tests.join(POLL_MILLIS);
+            if (progress.count() != finished) {
+                finished = progress.count();
+                sinceNanos = WallClock.nanos();
+            }
+        }
+        boolean ended = !tests.isAlive();
+        if (!ended) {
+            Throwable where = new TimeoutException("the test has not ended within " + limit.toSeconds() + " s");
+            where.setStackTrace(tests.getStackTrace());
+            progress.hangs(where);
+        }
+        progress.ended(ended);
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param replayCommand returns the command that replays a saved schedule
  */
 public record SuiteOptions(
-        List<Path> classPath, long seed, int executions, List<Schedule> kept, Path out,
+        TestClasses classes, long seed, int executions, List<Schedule> kept, Path out,
         Function<Path, String> replayCommand) {
     /** The default number of orders. */
     public static final int EXECUTIONS = 100;
@@ -27,7 +27,6 @@ public record SuiteOptions(
     public static final String CORPUS = "src/test/heddle";
 
     public SuiteOptions {
-        classPath = List.copyOf(classPath);
         kept = List.copyOf(kept);
     }
 

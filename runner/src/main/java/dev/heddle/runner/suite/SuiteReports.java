@@ -90,6 +90,6 @@ public record SuiteReports(List<TestVerdict> verdicts, SuiteOptions options) {
             case REJECTED, SKIPPED -> Status.SKIPPED;
         };
         return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
-                String.join("\n", verdict.details()));
+                String.join("\n", verdict.explanation()));
     }
 }

@@ -7,8 +7,10 @@ import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +26,9 @@ public final class TestDiscovery {
     private static final Pattern IN_JAR = Pattern.compile(
             "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.)"
                     + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
+
+    /** The packages of the test frameworks, as class files name them. */
+    private static final Pattern FRAMEWORK = Pattern.compile("org/junit/|junit/framework/|org/scalatest/|munit/");
 
     private final List<Path> classPath;
     private final List<Path> scanned;
@@ -89,16 +94,25 @@ public final class TestDiscovery {
     }
 
     /**
-     * Returns true also for a test that cannot be loaded, so that it gets a verdict with the reason. In jars, that is
-     * so only if the user has named the class.
+     * Returns true also for a test that cannot be loaded, so that it fails with the reason. The jars of libraries have
+     * such classes too, so a class in a jar counts only if the user has named the class or the jar.
      */
-    private static boolean hasTests(String name, ClassLoader loader, TestFramework frameworks, boolean named) {
+    private boolean hasTests(String name, ClassLoader loader, TestFramework frameworks, boolean named) {
         try {
             return frameworks.hasTests(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError | RuntimeException e) {
             URL file = loader.getResource(name.replace('.', '/') + ".class");
+            boolean own = file.getProtocol().equals("file") || !scanned.equals(classPath);
             return named || e instanceof RuntimeException
-                    || IN_JAR.matcher(name).matches() && file.getProtocol().equals("file");
+                    || own && (IN_JAR.matcher(name).matches() || mentionsFramework(file));
+        }
+    }
+
+    private static boolean mentionsFramework(URL classFile) {
+        try (InputStream in = classFile.openStream()) {
+            return FRAMEWORK.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)).find();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

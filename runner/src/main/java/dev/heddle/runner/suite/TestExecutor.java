@@ -1,6 +1,8 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionRecord;
@@ -17,6 +19,7 @@ import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.harness.world.History;
@@ -24,29 +27,44 @@ import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.harness.world.World;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Runs executions of tests, one after the other. It survives a test that hangs, by loading the classes again. */
+/**
+ * Runs executions of tests, one after the other. It aborts an execution that exceeds a limit or is stopped, and then
+ * loads the classes again.
+ */
 final class TestExecutor implements AutoCloseable {
     private static final RunOptions OPTIONS =
             RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED).withMaxDeliveries(Long.MAX_VALUE);
 
-    private final List<Path> classPath;
+    private static final String MORE_TIME =
+            "end the loop; if the test only needs more time, start the JVM with -D" + Watchdog.PROPERTY + "=60s";
+
+    private final TestClasses classes;
+    private final BooleanSupplier stopped;
     private final List<TestLoader> loaders = new ArrayList<>();
     private TestLoader loader;
-    private volatile Opened opened;
+    private Opened opened;
+
+    /** Returns true if no further execution may begin; see {@link #within}. */
+    private BooleanSupplier tooLate = () -> false;
 
     /** The coordinator of the last execution, which the next one reuses if it runs the same tests. */
     private record Opened(TestSelection selection, String focus, TestProgram program, Coordinator coordinator) {}
 
-    TestExecutor(List<Path> classPath) {
-        this.classPath = classPath;
+    /** @param stopped returns true if the run has to end early */
+    TestExecutor(TestClasses classes, BooleanSupplier stopped) {
+        this.classes = classes;
+        this.stopped = stopped;
     }
 
     /**
@@ -60,8 +78,9 @@ final class TestExecutor implements AutoCloseable {
         }
         Order order = new Order(selection, NodeRandom.seedOfExecution(execution.seed(), execution.number()), List.of());
         long seed = execution.rng().nextLong();
+        TestProgram program = open(selection, focus).program;
         return run(order, focus, StepListener.NONE, world -> world.deviations().search(
-                new RandomDeviations(world, seed, opened.program.progress()::count)));
+                new RandomDeviations(world, seed, program.progress()::count)));
     }
 
     /** Repeats an execution. Ignores deviations whose steps do not occur. */
@@ -76,13 +95,33 @@ final class TestExecutor implements AutoCloseable {
         return new Recorded(trial, recorder.steps(), recorder.record());
     }
 
+    /**
+     * Does work that consists of executions, but begins none after a time limit or a stop.
+     *
+     * @param nanos the limit in real time
+     * @return the result, or empty if the work was cut short
+     */
+    <T> Optional<T> within(long nanos, Supplier<T> work) {
+        long startNanos = WallClock.nanos();
+        tooLate = () -> WallClock.nanos() - startNanos > nanos || stopped.getAsBoolean();
+        try {
+            return Optional.of(work.get());
+        } catch (CancellationException cutShort) {
+            return Optional.empty();
+        } finally {
+            tooLate = () -> false;
+        }
+    }
+
     /** An execution with its steps, in the forms that explanations and report pages need. */
     record Recorded(Trial trial, List<TestStep> steps, ExecutionRecord record) {}
 
     /** @param afterBoot called when the process exists, but has not run yet */
     private Trial run(Order order, String focus, StepListener listener, Consumer<World> afterBoot) {
-        open(order.selection(), focus);
-        Opened own = opened;
+        if (tooLate.getAsBoolean()) {
+            throw new CancellationException();
+        }
+        Opened own = open(order.selection(), focus);
         TestProgram program = own.program;
         Coordinator coordinator = own.coordinator;
         History history = coordinator.world().history();
@@ -95,40 +134,51 @@ final class TestExecutor implements AutoCloseable {
                     history.forget();
                 }
             }
-            // An execution that was given up may go on, if the code that seemed to hang was only slow.
-            return opened == own ? replay.choose(world) : null;
+            return replay.choose(world);
         };
-        UncontrolledBehavior uncontrolled =
-                guarded(() -> coordinator.run(order.seed(), strategy, listener), coordinator);
-        if (uncontrolled != null) {
-            program.progress().abandoned(uncontrolled);
-            // A thread may still be running the tests, and static state may be half changed.
-            reload();
-        }
+        runWithinLimits(() -> coordinator.run(order.seed(), strategy, listener), own, order.seed());
         List<Event> chosen = coordinator.world().deviations().chosen();
         return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),
                 history.steps() - stepsBefore);
     }
 
-    /** Runs an execution. Returns the reason if it could not go on, otherwise null. */
-    private static UncontrolledBehavior guarded(Callable<Outcome> execution, Coordinator coordinator) {
+    private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {
         try {
-            return HangGuard.call(execution, coordinator::heartbeat) instanceof Outcome.Rejected rejected
-                    ? rejected.uncontrolled()
-                    : null;
+            if (HangGuard.call(execution, measures(own, seed), stopped) instanceof Outcome.Rejected rejected) {
+                abandon(own, progress -> progress.abandoned(rejected.uncontrolled()));
+            }
         } catch (UncontrolledException hung) {
-            return new UncontrolledBehavior("its code has been running for too long without waiting",
-                    "if it only needs more time, start the JVM with -Dheddle.hangAfter=60s", hung.getCause());
-        } catch (HookError error) {
-            return new UncontrolledBehavior(error.getMessage(), "run this test on the plain runtime", error);
+            abandon(own, progress -> progress.abandoned(hung.behavior()));
+        } catch (HookError refusal) {
+            abandon(own, progress -> progress.abandoned(
+                    new UncontrolledBehavior(refusal.getMessage(), "run this test on the plain runtime", refusal)));
+        } catch (CancellationException cancelled) {
+            abandon(own, progress -> progress.ended(false));
         }
+    }
+
+    /** Returns the limits of each step and of each test. A test's limit also ends a loop that sleeps or sends. */
+    private static List<Watchdog.Progress> measures(Opened own, long seed) {
+        int patience = TestProgram.patience(seed);
+        Watchdog.Limit ofStep =
+                Watchdog.Limit.ofStep("the test has been computing without a pause", MORE_TIME).times(patience);
+        Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
+        return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep),
+                new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest));
+    }
+
+    /** Ends an execution that may still be running. Its classes are given up, as their state may be half changed. */
+    private void abandon(Opened own, Consumer<TestProgress> end) {
+        end.accept(own.program.progress());
+        own.coordinator.world().threads().abort();
+        reload();
     }
 
     private static Map<String, TestFailure> failures(TestProgram program) {
         Map<String, TestFailure> failures = new LinkedHashMap<>();
         program.progress().results().forEach((test, result) -> {
             if (result.status() == TestResult.Status.FAILED) {
-                failures.put(test, program.failure(result.thrown()));
+                failures.put(test, program.failure(result));
             }
         });
         return failures;
@@ -141,7 +191,7 @@ final class TestExecutor implements AutoCloseable {
      */
     void load() {
         if (loader == null) {
-            loader = new TestLoader(classPath);
+            loader = new TestLoader(classes);
             loaders.add(loader);
         }
     }
@@ -152,7 +202,7 @@ final class TestExecutor implements AutoCloseable {
         loader = null;
     }
 
-    private void open(TestSelection selection, String focus) {
+    private Opened open(TestSelection selection, String focus) {
         if (opened == null || !opened.selection.equals(selection) || !opened.focus.equals(focus)) {
             closeCoordinator();
             load();
@@ -160,6 +210,7 @@ final class TestExecutor implements AutoCloseable {
             Target target = loader.target(program, focus);
             opened = new Opened(selection, focus, program, new Coordinator(target, target.invariants(), OPTIONS));
         }
+        return opened;
     }
 
     private void closeCoordinator() {

@@ -9,8 +9,6 @@ import dev.heddle.jvm.StaticState;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -23,12 +21,13 @@ final class TestLoader implements AutoCloseable {
     private final TestFramework frameworks;
 
     /** @throws UsageException if the class path is not usable */
-    TestLoader(List<Path> classPath) {
+    TestLoader(TestClasses tests) {
         try {
-            classes = TargetClassPath.open(classPath, getClass().getClassLoader());
+            classes = TargetClassPath.open(tests.path(), getClass().getClassLoader());
         } catch (LoadingException e) {
             throw new UsageException(e.getMessage(), e);
         }
+        classes.loader().setDefaultAssertionStatus(tests.assertions());
         frameworks = observing(() -> frameworks(classes.loader()));
     }
 

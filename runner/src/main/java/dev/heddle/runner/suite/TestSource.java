@@ -46,7 +46,7 @@ public final class TestSource implements TargetSource {
     }
 
     private TargetFactory load() {
-        TestLoader loader = new TestLoader(classPath);
+        TestLoader loader = new TestLoader(TestClasses.on(classPath));
         loaders.add(loader);
         return new TargetFactory() {
             @Override

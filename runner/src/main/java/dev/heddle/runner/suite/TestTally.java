@@ -28,13 +28,17 @@ final class TestTally {
         if (trial.failed(test)) {
             failures++;
             firstFailed = firstFailed == null ? execution : firstFailed;
-            boolean independent = trial.failedBefore(test).isEmpty();
-            if (failing == null || !kept && independent && failing.failedBefore(test).isPresent()) {
+            if (failing == null || !kept && isClearer(trial, failing, test)) {
                 failing = trial;
             }
         } else {
             addOther(test, trial);
         }
+    }
+
+    /** Returns true if only the second trial has an earlier failure that may have caused the test's own. */
+    private static boolean isClearer(Trial trial, Trial other, String test) {
+        return trial.excess(test) == null && trial.failedBefore(test).isEmpty() && other.failedBefore(test).isPresent();
     }
 
     /** Records the result of a kept schedule. */
@@ -45,6 +49,11 @@ final class TestTally {
         } else {
             addOther(test, trial);
         }
+    }
+
+    /** Returns true if the test has no result at all. */
+    boolean isEmpty() {
+        return failing == null && passing == null && rejection == null && !skipped;
     }
 
     private void addOther(String test, Trial trial) {

@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -17,11 +18,11 @@ public record TestVerdict(
         Saved files) {
     /** The outcomes, the worst first. */
     public enum Kind {
-        /** The test has failed in all orders that were tried. */
+        /** The test has failed in all orders that were tried, or could not be run. */
         FAILED,
         /** The test has failed in some orders. */
         FLAKY,
-        /** The test does something that cannot be controlled. */
+        /** The test needs something that Heddle cannot simulate. */
         REJECTED,
         PASSED,
         SKIPPED;
@@ -40,8 +41,12 @@ public record TestVerdict(
      */
     public record Executions(int count, int failed, Integer firstFailed, double seconds) {}
 
-    /** The files of a failure. Each is null if it could not be written. */
-    public record Saved(Path schedule, Path page) {}
+    /**
+     * The files of a failure. Each is null if it could not be written.
+     *
+     * @param replay the command that replays the schedule
+     */
+    public record Saved(Path schedule, Path page, String replay) {}
 
     public TestVerdict {
         details = List.copyOf(details);
@@ -62,8 +67,25 @@ public record TestVerdict(
         return outcome.id() + ": " + name() + (message.isEmpty() ? "" : " " + message);
     }
 
-    /** Returns the headline and the indented details. */
+    /** Returns the details, followed by the way to the saved files. */
+    public List<String> explanation() {
+        List<String> lines = new ArrayList<>(details);
+        if (files != null && files.schedule != null) {
+            lines.add("replay it with: " + files.replay);
+        }
+        if (files != null && files.page != null) {
+            lines.add("look at it: " + files.page);
+        }
+        return lines;
+    }
+
+    /** Returns the headline and the indented explanation. */
     public List<String> lines() {
-        return Stream.concat(Stream.of(headline()), details.stream().map(line -> "  " + line)).toList();
+        return Stream.concat(Stream.of(headline()), explanation().stream().map(line -> "  " + line)).toList();
+    }
+
+    /** Returns this verdict with another outcome, and other words. */
+    TestVerdict with(Kind otherOutcome, String otherMessage, List<String> otherDetails) {
+        return new TestVerdict(className, test, otherOutcome, executions, otherMessage, otherDetails, files);
     }
 }

@@ -29,6 +29,16 @@ record Trial(Order order, TestProgress progress, Map<String, TestFailure> failur
 
     /** Returns the reason why a test was rejected, or null. */
     UncontrolledBehavior rejection(String test) {
+        return failed(test) ? null : uncontrolled(test);
+    }
+
+    /** Returns the limit that a failed test has exceeded, or null. */
+    UncontrolledBehavior excess(String test) {
+        return failed(test) ? uncontrolled(test) : null;
+    }
+
+    /** Returns the {@link #rejection} or the {@link #excess} of a test, or null. */
+    UncontrolledBehavior uncontrolled(String test) {
         TestResult result = progress.results().get(test);
         return result == null ? null : result.uncontrolled();
     }

@@ -4,27 +4,42 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.RunControl;
+import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.SuiteOptions;
+import dev.heddle.runner.suite.SuiteRun;
+import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestVerdict;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junitpioneer.jupiter.ClearSystemProperty;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** Runs the other classes of this example in Heddle, and checks the verdicts. */
 class OutcomesTest {
     private static final String PACKAGE = OutcomesTest.class.getPackageName() + ".";
+
+    @TempDir
+    private Path folder;
 
     /** Returns the verdicts of a class by the names of their tests. */
     private static Map<String, TestVerdict> judge(String name, int executions, String... settings) {
@@ -38,6 +53,16 @@ class OutcomesTest {
             return verdicts;
         } catch (ClassNotFoundException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    /** Returns the verdicts of {@code heddle test}, which runs no rejected test on the plain runtime. */
+    private Map<String, TestVerdict> test(String name, int executions, RunControl control) {
+        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(OutcomesTest.class), true), 1,
+                executions, List.of(), folder.resolve("out"), Path::toString);
+        try (TestLog log = new TestLog(name, "running")) {
+            return new SuiteRun(options, log, control).run(List.of(TestSelection.parse(PACKAGE + name)), 1, any -> {})
+                    .stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
         }
     }
 
@@ -73,12 +98,12 @@ class OutcomesTest {
     }
 
     @Test
-    void rareRacesAreFound() throws ClassNotFoundException {
-        List<String> races = List.of("pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet");
-        List<TestVerdict> verdicts =
-                EmbeddedSuite.judge(Class.forName(PACKAGE + "rare.RareRaces"), races, 100, key -> null);
-        assertEquals(Set.copyOf(races), verdicts.stream().filter(verdict -> verdict.outcome() == Kind.FLAKY)
-                .map(TestVerdict::test).collect(Collectors.toSet()));
+    void nearlyAllRareRacesAreFound() {
+        Set<String> found = judge("rare.RareRaces", 100).values().stream()
+                .filter(verdict -> verdict.outcome() == Kind.FLAKY).map(TestVerdict::test).collect(Collectors.toSet());
+        assertTrue(found.size() >= 14, found.toString());
+        assertTrue(found.containsAll(Set.of("pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet")),
+                found.toString());
     }
 
     @Test
@@ -111,7 +136,7 @@ class OutcomesTest {
 
     @Test
     void noTestKeepsTheOthersFromRunning() {
-        Map<String, TestVerdict> verdicts = judge("awkward.Awkward", 3);
+        Map<String, TestVerdict> verdicts = test("awkward.Awkward", 3, RunControl.NONE);
         assertOutcome(Kind.FAILED, verdicts.get("alwaysFails"));
         assertSays("It does not pass on the plain runtime either.", verdicts.get("alwaysFails"));
         assertSays("the difference is probably Heddle's own", verdicts.get("failsInVirtualTime"));
@@ -126,8 +151,75 @@ class OutcomesTest {
 
     @Test
     void aRejectedFixtureRejectsItsTests() {
-        Map<String, TestVerdict> verdicts = judge("awkward.NeedsADatabase", 3);
+        Map<String, TestVerdict> verdicts = test("awkward.NeedsADatabase", 3, RunControl.NONE);
         assertSays("started a process", verdicts.get(TestProgress.FIXTURE));
         assertOutcome(Kind.REJECTED, verdicts.get("readsARow"));
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
+    void aLivelockFailsAndItsThreadEnds() {
+        Map<String, TestVerdict> verdicts = test("awkward.Endless", 2, RunControl.NONE);
+        assertOutcome(Kind.FAILED, verdicts.get("computesForever"));
+        assertSays("livelock: the test has been computing without a pause", verdicts.get("computesForever"));
+        assertSays("Endless.java:", verdicts.get("computesForever"));
+        assertOutcome(Kind.FAILED, verdicts.get("napsForever"));
+        assertSays("livelock: the test has kept a core busy", verdicts.get("napsForever"));
+        assertOutcome(Kind.REJECTED, verdicts.get("needsTheRealYear"));
+        assertOutcome(Kind.PASSED, verdicts.get("passes"));
+        assertFalse(isInTest("Endless"));
+    }
+
+    private static boolean isInTest(String className) {
+        return Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
+                .anyMatch(frame -> frame.getClassName().endsWith(".awkward." + className));
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1h")
+    void aStopEndsATestThatComputes() {
+        AtomicBoolean stopped = new AtomicBoolean();
+        assertEquals(Map.of(), test("awkward.Endless#needsTheRealYear", 1, new RunControl() {
+            @Override
+            public boolean stopRequested() {
+                stopped.compareAndSet(false, isInTest("Endless"));
+                return stopped.get();
+            }
+
+            @Override
+            public void onStop(Runnable stopSoon) {
+                // The run has to notice the stop by itself.
+            }
+        }));
+    }
+
+    @Test
+    @ClearSystemProperty(key = "outside")
+    void aRejectedTestRunsForRealOnlyIfTheBuildHasNoOtherRun() {
+        System.setProperty("outside", folder.toString());
+        Map<String, TestVerdict> beside = test("awkward.Outside", 1, RunControl.NONE);
+        assertOutcome(Kind.REJECTED, beside.get("passesOutside"));
+        assertSays("It does not pass on the plain runtime either.", beside.get("fails"));
+        assertFalse(Files.exists(folder.resolve("passes")));
+
+        Map<String, TestVerdict> instead = judge("awkward.Outside", 1);
+        assertOutcome(Kind.PASSED, instead.get("passesOutside"));
+        assertOutcome(Kind.FAILED, instead.get("failsOutside"));
+        assertSays("on the plain runtime", instead.get("failsOutside"));
+        assertSays("expected: <1> but was: <0>", instead.get("failsOutside"));
+    }
+
+    @Test
+    void assertStatementsCountAndCausesAreShown() {
+        Map<String, TestVerdict> verdicts = test("awkward.Failures", 1, RunControl.NONE);
+        assertSays("AssertionError: the sum is wrong", verdicts.get("asserts"));
+        assertSays("It does not pass on the plain runtime either.", verdicts.get("asserts"));
+        assertSays("caused by IllegalStateException: the setting 'port' is missing", verdicts.get("hasACause"));
+    }
+
+    @Test
+    void overloadedMethodsAreNotReportedAsSkipped() {
+        assertEquals(List.of(Kind.PASSED, Kind.PASSED, Kind.PASSED),
+                judge("awkward.Overloaded", 1).values().stream().map(TestVerdict::outcome).toList());
     }
 }

@@ -1,0 +1,51 @@
+package dev.heddle.harness.fuzz;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.world.At;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The texts that tell finds apart. Nothing that Heddle sees can prove that two finds show the same bug, so a cause
+ * contains everything in which different bugs are likely to differ.
+ */
+final class FindCauses {
+    /** The parts of a text that differ between executions of the same bug: quoted texts, contents, and numbers. */
+    private static final Pattern VALUE =
+            Pattern.compile("\"[^\"]*\"|\\[[^\\[\\]]*]|\\{[^{}]*}|-?[0-9][0-9a-f.,-]*(?<![.,])");
+
+    /** The keywords of the events that end a fault. */
+    private static final Set<String> REPAIRS = Set.of("heal", "recover");
+
+    private FindCauses() {}
+
+    /**
+     * Returns the cause of a violation: its shape, and its description without values. Unless the shape has a place in
+     * the code, the cause also has the step that broke the property and the kinds of fault before it.
+     *
+     * @param step the kind of message, timer or task that was handled last; empty if it does not matter
+     */
+    static String of(Violation violation, String step, Schedule schedule) {
+        String cause = violation.shape() + ": " + Stream.of(withoutValues(violation.detail()).split("[,;] ")).distinct()
+                .collect(Collectors.joining(", "));
+        return violation.kind().contains("@")
+                ? cause
+                : cause + (step.isEmpty() ? "" : "; on " + withoutValues(step)) + "; " + faults(schedule);
+    }
+
+    private static String withoutValues(String text) {
+        String shorter = VALUE.matcher(text).replaceAll("#");
+        return shorter.equals(text) ? text.strip().replaceAll("#+", "#") : withoutValues(shorter);
+    }
+
+    /** Returns the kinds of fault in a schedule, as in {@code after crash, partition}. */
+    static String faults(Schedule schedule) {
+        String kinds = schedule.events().stream().filter(event -> !event.faultFree() && !event.last())
+                .map(event -> At.plain(event).line().split(" ", 2)[0]).filter(word -> !REPAIRS.contains(word))
+                .distinct().sorted().collect(Collectors.joining(", "));
+        return kinds.isEmpty() ? "without faults" : "after " + kinds;
+    }
+}

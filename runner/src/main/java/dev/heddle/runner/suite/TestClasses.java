@@ -1,0 +1,30 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.runner.check.TestClassPath;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The classes of the tests and of their libraries.
+ *
+ * @param path the folders and jars
+ * @param assertions true if {@code assert} statements are enabled
+ */
+public record TestClasses(List<Path> path, boolean assertions) {
+
+    public TestClasses {
+        path = List.copyOf(path);
+    }
+
+    /** Returns classes whose assertions are enabled, as in Surefire and Gradle, unless this JVM has {@code -da}. */
+    public static TestClasses on(List<Path> path) {
+        return new TestClasses(path, ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .noneMatch(flag -> flag.equals("-da") || flag.equals("-disableassertions")));
+    }
+
+    /** Returns the classes of a test that a build tool has loaded, with the tool's setting for assertions. */
+    static TestClasses of(Class<?> test) {
+        return new TestClasses(TestClassPath.of(test), test.desiredAssertionStatus());
+    }
+}

@@ -1,0 +1,80 @@
+package dev.heddle.runner.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult.Status;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.suite.TestVerdict.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PlainResultsTest {
+    private final List<List<String>> runs = new ArrayList<>();
+
+    private PlainResults plainly(Map<String, Status> results) {
+        return new PlainResults((selection, reason, limit) -> {
+            runs.add(selection.tests());
+            return results.keySet().stream().collect(
+                    Collectors.toMap(test -> test, test -> new PlainRun.Result(results.get(test), List.of())));
+        });
+    }
+
+    private static TestVerdict verdict(String test, Kind outcome) {
+        return new TestVerdict("C", test, outcome, new TestVerdict.Executions(1, 0, null, 0), "why", List.of(), null);
+    }
+
+    private static List<String> outcomes(List<TestVerdict> verdicts) {
+        return verdicts.stream().map(verdict -> verdict.test() + " " + verdict.outcome().id()).toList();
+    }
+
+    @Test
+    void onlyTheFailedTestsAreCompared() {
+        List<TestVerdict> verdicts = List.of(verdict("a", Kind.REJECTED), verdict("b", Kind.FAILED));
+        List<TestVerdict> compared = plainly(Map.of("b", Status.PASSED))
+                .compared(new ClassRun.Result(verdicts, Set.of("b"), Set.of(), true));
+        assertEquals(List.of(List.of("b")), runs);
+        assertEquals(List.of("a rejected", "b failed"), outcomes(compared));
+    }
+
+    @Test
+    void aTestOverALimitFailsUnlessItPassesPlainly() {
+        Set<String> all = Set.of("slow", "loops", "unknown");
+        List<TestVerdict> verdicts =
+                List.of(verdict("slow", Kind.FAILED), verdict("loops", Kind.FAILED), verdict("unknown", Kind.FAILED));
+        assertEquals(List.of("slow rejected", "loops failed", "unknown failed"),
+                outcomes(plainly(Map.of("slow", Status.PASSED, "loops", Status.FAILED))
+                        .compared(new ClassRun.Result(verdicts, all, all, true))));
+    }
+
+    @Test
+    void thePlainResultOfARejectedTestCounts() {
+        List<TestVerdict> verdicts = Stream.concat(Stream.of(verdict("simulated", Kind.PASSED)),
+                Stream.of("a", "b", "c", "d", "e[1]").map(test -> verdict(test, Kind.REJECTED))).toList();
+        List<TestVerdict> counted = plainly(Map.of("a", Status.PASSED, "b", Status.FAILED, "c", Status.SKIPPED,
+                "e[1]", Status.PASSED, "e[2]", Status.FAILED)).withRejectedTestsRun(verdicts);
+        assertEquals(List.of(List.of("a", "b", "c", "d", "e[1]")), runs);
+        assertEquals(List.of("simulated passed", "a passed", "b failed", "c skipped", "d failed", "e[1] failed"),
+                outcomes(counted));
+    }
+
+    @Test
+    void aFixtureThatFailsPlainlyFailsItsTests() {
+        List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.REJECTED), verdict("a", Kind.REJECTED));
+        PlainResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));
+        assertEquals(List.of("a failed"), outcomes(plain.withRejectedTestsRun(verdicts)));
+    }
+
+    @Test
+    void anErrorOfHeddleFailsTheClass() {
+        TestVerdict verdict = ClassJudge.notRun(TestSelection.parse("C"), new IllegalStateException("broken"));
+        assertEquals(Kind.FAILED, verdict.outcome());
+        assertTrue(verdict.details().get(0).startsWith("this is a bug in Heddle"), verdict.details().get(0));
+    }
+}
