@@ -51,4 +51,16 @@ class CausesTest {
         assertTrue(run.out().matches("(?s).*; pause in .* switched on, but without effect: storage, service;.*"),
                 run.toString());
     }
+
+    @Test
+    void aSearchInWhichEachExecutionEndsAtAnAcceptedFindDoesNotPass() throws IOException {
+        Map<?, ?> causes = (Map<?, ?>) CliRun.fuzzCase("PartlyHidden", folder, "--executions 5 --no-minimize"
+                + " --keep-going --json").json().get("causes");
+        Path accepted = Files.write(folder.resolve("accepted"),
+                causes.keySet().stream().map(Object::toString).toList());
+
+        CliRun run = CliRun.fuzzCase("PartlyHidden", folder, "--executions 1 --accept " + accepted);
+
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+    }
 }

@@ -138,7 +138,7 @@ final class PlatformEngine implements TestFramework {
                 case FAILED -> Status.FAILED;
                 case ABORTED -> Status.SKIPPED;
             };
-            if (descriptor.isTest() || status == Status.FAILED) {
+            if (descriptor.isTest() || status != Status.PASSED) {
                 progress.finished(isMethod(descriptor) ? names.of(descriptor) : TestProgress.FIXTURE, status,
                         result.getThrowable().orElse(null));
             }

@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -53,9 +54,14 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
             type = type.getEnclosingClass();
         }
         String test = name;
-        TestVerdict worst = verdicts(type, test, context).stream()
+        // The build may have left out the other tests of the class, so only this one may run on the plain runtime.
+        List<TestVerdict> own = verdicts(type, test, context).stream()
                 .filter(verdict -> TestSelection.method(verdict.test()).equals(test)
                         || verdict.test().equals(TestProgress.FIXTURE))
+                .toList();
+        Class<?> outer = type;
+        TestVerdict worst = once(List.of(outer, test), context,
+                () -> EmbeddedSuite.withRejectedTestsRun(outer, List.of(test), own)).stream()
                 .min(Comparator.comparing(TestVerdict::outcome))
                 .orElseThrow(() -> new TestAbortedException("the schedule that is replayed belongs to another test"));
         if (worst.isFailure()) {
@@ -66,14 +72,17 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
     }
 
     /** Runs a method with the annotation by itself, and a class with the annotation once for all its methods. */
-    @SuppressWarnings("unchecked")
     private static List<TestVerdict> verdicts(Class<?> type, String test, ExtensionContext context) {
         Optional<Simulated> ofMethod = AnnotationSupport.findAnnotation(context.getTestMethod(), Simulated.class);
         List<String> tests = ofMethod.isPresent() ? List.of(test) : List.of();
         int executions = ofMethod.or(() -> AnnotationSupport.findAnnotation(type, Simulated.class))
                 .map(Simulated::executions).orElse(SuiteOptions.EXECUTIONS);
-        return (List<TestVerdict>) context.getRoot().getStore(VERDICTS).getOrComputeIfAbsent(
-                new TestSelection(type.getName(), tests), any -> EmbeddedSuite.judge(
-                        type, tests, executions, name -> context.getConfigurationParameter(name).orElse(null)));
+        return once(new TestSelection(type.getName(), tests), context, () -> EmbeddedSuite.simulate(
+                type, tests, executions, name -> context.getConfigurationParameter(name).orElse(null)));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static List<TestVerdict> once(Object key, ExtensionContext context, Supplier<List<TestVerdict>> run) {
+        return (List<TestVerdict>) context.getRoot().getStore(VERDICTS).getOrComputeIfAbsent(key, any -> run.get());
     }
 }

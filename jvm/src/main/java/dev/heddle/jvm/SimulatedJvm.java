@@ -224,6 +224,7 @@ public final class SimulatedJvm {
      */
     public void runEngine(Runnable loop) {
         runObserving(loop);
+        // Only the first thread of an execution can pass an exception to the caller.
         if (!Thread.currentThread().getName().equals(ExecutionThreads.NAME)) {
             Agent.requireAllRewritten();
         }

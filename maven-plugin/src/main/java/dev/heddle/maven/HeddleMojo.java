@@ -82,6 +82,7 @@ abstract class HeddleMojo extends AbstractMojo {
         given.configure(this, session, execution);
         if (skip || skipTests || mavenTestSkip) {
             getLog().info("skipped");
+            skipped();
             return;
         }
         try {
@@ -92,6 +93,9 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
+
+    /** Called instead of {@link #run} if the user has skipped the goal. */
+    void skipped() throws MojoFailureException {}
 
     /** Runs a CLI command in a JVM with further flags. Returns its JSON. */
     final ResultJson heddle(Options options, List<String> flags) throws IOException {

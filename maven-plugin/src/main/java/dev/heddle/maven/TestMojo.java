@@ -57,7 +57,7 @@ final class TestMojo extends HeddleMojo {
         List<String> scanned = surefire.scanned();
         if (scanned.isEmpty() || schedule != null && !isOfThisModule(Path.of(schedule))) {
             getLog().info(scanned.isEmpty() ? "there are no tests" : "the schedule belongs to another module");
-            requireSomeCheck(false);
+            requireSomeCheck(CheckedModules.End.UNCHECKED);
             return;
         }
         // A wildcard may match nothing, which is right for a test that another module has.
@@ -99,12 +99,17 @@ final class TestMojo extends HeddleMojo {
             throw new MojoExecutionException(result.text("message"));
         }
         getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-        requireSomeCheck(outcomes.contains("passed"));
+        requireSomeCheck(outcomes.contains("passed") ? CheckedModules.End.CHECKED : CheckedModules.End.UNCHECKED);
+    }
+
+    @Override
+    void skipped() throws MojoFailureException {
+        requireSomeCheck(CheckedModules.End.SKIPPED);
     }
 
     /** Fails the last module of a build in which no module has checked a test. */
-    private void requireSomeCheck(boolean checked) throws MojoFailureException {
-        if (CheckedModules.of(session()).noneAfter(project().getId(), checked, modulesWithGoal())) {
+    private void requireSomeCheck(CheckedModules.End end) throws MojoFailureException {
+        if (CheckedModules.of(session()).noneAfter(project().getId(), end, modulesWithGoal())) {
             throw new MojoFailureException("no test was checked: all were rejected or skipped, or there are none; see"
                     + " above, or leave the goal out with -Dheddle.skip");
         }

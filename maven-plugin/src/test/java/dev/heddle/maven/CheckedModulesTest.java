@@ -3,6 +3,7 @@ package dev.heddle.maven;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.maven.CheckedModules.End;
 import org.junit.jupiter.api.Test;
 
 class CheckedModulesTest {
@@ -10,13 +11,19 @@ class CheckedModulesTest {
 
     @Test
     void theLastModuleFailsIfNoneHasCheckedATest() {
-        assertFalse(modules.noneAfter("model", false, 2));
-        assertTrue(modules.noneAfter("service", false, 2));
+        assertFalse(modules.noneAfter("model", End.UNCHECKED, 2));
+        assertTrue(modules.noneAfter("service", End.UNCHECKED, 2));
     }
 
     @Test
     void oneModuleWithACheckedTestIsEnough() {
-        assertFalse(modules.noneAfter("model", true, 2));
-        assertFalse(modules.noneAfter("service", false, 2));
+        assertFalse(modules.noneAfter("model", End.CHECKED, 2));
+        assertFalse(modules.noneAfter("service", End.UNCHECKED, 2));
+    }
+
+    @Test
+    void aSkippedModuleHasEndedButNeedsNoCheck() {
+        assertFalse(modules.noneAfter("model", End.SKIPPED, 1));
+        assertTrue(modules.noneAfter("service", End.UNCHECKED, 2));
     }
 }

@@ -37,7 +37,7 @@ final class FailureReports {
             return;
         }
         if (port.faultFree() && isInSettings(thrown, actor)) {
-            // The node's start may meet the same mistake, and the order of the two must not decide the outcome.
+            // The node's start-up code may hit the same error. Report it in the same way, whichever comes first.
             throw HookError.threw(actor.endpoint().name(), root(thrown), "correct the configuration");
         } else if (actor.isApplication()) {
             failed(actor.endpoint(), thrown);

@@ -28,9 +28,6 @@ final class TestSystem implements TargetSystem {
     /** The virtual time after which a test counts as hanging. */
     private static final long PATIENCE_MINUTES = 10;
 
-    /** The number of steps after which a test counts as a livelock. They take some seconds. */
-    private static final long MAX_STEPS = 5_000_000;
-
     private final TestProgram program;
     private final String focus;
     private final World world;
@@ -120,7 +117,7 @@ final class TestSystem implements TargetSystem {
     }
 
     private long maxSteps() {
-        return MAX_STEPS * TestProgram.patience(world.seed());
+        return TestProgram.MAX_STEPS * TestProgram.patience(world.seed());
     }
 
     private void armTimeLimit() {

@@ -18,6 +18,7 @@ public record Find(long execution, Outcome outcome, Schedule schedule, String ca
     public Find(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "");
     }
+
     /** Returns a text that is equal for finds of the same kind. */
     public String shape() {
         if (outcome instanceof Outcome.Violated v) {

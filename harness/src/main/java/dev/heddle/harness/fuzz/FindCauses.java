@@ -31,7 +31,7 @@ final class FindCauses {
     static String of(Violation violation, String step, Schedule schedule) {
         String cause = violation.shape() + ": " + Stream.of(withoutValues(violation.detail()).split("[,;] ")).distinct()
                 .collect(Collectors.joining(", "));
-        return violation.kind().contains("@")
+        return violation.kind().contains("@") && !violation.kind().endsWith(Violation.NOWHERE)
                 ? cause
                 : cause + (step.isEmpty() ? "" : "; on " + withoutValues(step)) + "; " + faults(schedule);
     }

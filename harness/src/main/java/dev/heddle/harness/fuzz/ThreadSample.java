@@ -108,12 +108,6 @@ record ThreadSample(
         } else if (!waits) {
             return own;
         }
-        return chanceOfAnyThreadSince(earlier);
-    }
-
-    /** Returns the CPU time of the process since an earlier sample, or the wall-clock time if the process is idle. */
-    long chanceOfAnyThreadSince(ThreadSample earlier) {
-        long elapsed = wallNanos - earlier.wallNanos;
         long process = processCpuNanos - earlier.processCpuNanos;
         return Math.min(isIdle(process, elapsed) ? elapsed : Math.min(process, elapsed), LONGEST_GAP_NANOS);
     }

@@ -2,6 +2,8 @@ package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.world.ExecutionThreads;
 import dev.heddle.harness.world.UncontrolledBehavior;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -30,8 +32,9 @@ public final class Watchdog {
     private final Thread first;
     private final Progress progress;
     private final Function<Thread, ThreadSample> sampler;
+    /** The latest sample of each thread that has run the work. */
+    private final Map<Thread, ThreadSample> samples = new WeakHashMap<>();
     private Thread thread;
-    private ThreadSample last;
     private long position;
     private long spentNanos;
     private long allocatedBytes;
@@ -41,8 +44,10 @@ public final class Watchdog {
      *
      * @param position a number that changes with each advance, and is 0 while nothing runs
      * @param limit returns the limit for the work at a position
+     * @param spansSteps true for work of many steps, such as a test. Only the CPU time of its own threads counts, as
+     *     they wait for each other all the time.
      */
-    public record Progress(LongSupplier position, LongFunction<Limit> limit) {
+    public record Progress(LongSupplier position, LongFunction<Limit> limit, boolean spansSteps) {
 
         /** @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens */
         public static Progress ofSteps(LongSupplier steps) {
@@ -52,7 +57,7 @@ public final class Watchdog {
             Limit opening = new Limit(MANY_STEPS * Math.max(handler.nanos(), DEFAULT_LIMIT_NANOS),
                     "the target has been starting", "make the scenario's method and its constructors return: they"
                             + " loop, or wait for something that never happens");
-            return new Progress(steps, step -> step == OPENING ? opening : handler);
+            return new Progress(steps, step -> step == OPENING ? opening : handler, false);
         }
     }
 
@@ -74,9 +79,9 @@ public final class Watchdog {
             return ofStep(activity, remedy).times(MANY_STEPS);
         }
 
-        /** Returns a limit that is longer by a factor. */
-        public Limit times(int factor) {
-            return new Limit(factor * nanos, activity, remedy);
+        /** Returns this limit multiplied by a factor. */
+        public Limit times(double factor) {
+            return new Limit((long) (factor * nanos), activity, remedy);
         }
 
         private UncontrolledBehavior exceededBy(Thread thread) {
@@ -104,24 +109,31 @@ public final class Watchdog {
         long current = progress.position().getAsLong();
         if (current != position || current == 0) {
             position = current;
-            last = null;
+            samples.clear();
+            spentNanos = 0;
+            allocatedBytes = 0;
             return null;
         }
         Thread running = ExecutionThreads.runningFor(first);
         ThreadSample sample = sampler.apply(running);
-        if (last == null || sample.hasLoadedClassesSince(last)) {
+        ThreadSample last = samples.put(running, sample);
+        if (last == null) {
+            spentNanos += samples.size() == 1 ? 0 : Math.min(sample.cpuNanos(), ThreadSample.LONGEST_GAP_NANOS);
+        } else if (!sample.hasLoadedClassesSince(last)) {
+            count(sample, last, running == thread && !progress.spansSteps());
+        } else if (!progress.spansSteps()) {
             spentNanos = 0;
-            allocatedBytes = 0;
-        } else if (running != thread) {
-            spentNanos += sample.chanceOfAnyThreadSince(last);
-        } else {
-            allocatedBytes += sample.heap().allocatedBytes() - last.heap().allocatedBytes();
-            long collectorNanos = sample.heap().collectorNanos() - last.heap().collectorNanos();
-            spentNanos += sample.chanceNanosSince(last) + (allocatedBytes > FILLS_HEAP_BYTES ? collectorNanos : 0);
         }
         thread = running;
-        last = sample;
         Limit limit = progress.limit().apply(position);
         return spentNanos < limit.nanos() ? null : limit.exceededBy(thread);
+    }
+
+    private void count(ThreadSample sample, ThreadSample last, boolean withWaiting) {
+        allocatedBytes += sample.heap().allocatedBytes() - last.heap().allocatedBytes();
+        spentNanos += withWaiting ? sample.chanceNanosSince(last) : Math.max(0, sample.cpuNanos() - last.cpuNanos());
+        if (allocatedBytes > FILLS_HEAP_BYTES && sample.heap().allocatedBytes() != last.heap().allocatedBytes()) {
+            spentNanos += sample.heap().collectorNanos() - last.heap().collectorNanos();
+        }
     }
 }

@@ -12,6 +12,9 @@ public final class TestProgram {
     /** The name of the only node, and of the thread that runs the tests. */
     public static final String NODE = "test";
 
+    /** The number of steps after which a test counts as a livelock. They take some seconds. */
+    public static final long MAX_STEPS = 5_000_000;
+
     private final Class<?> type;
     private final TestFramework framework;
     private final TestSelection selection;
@@ -90,7 +93,7 @@ public final class TestProgram {
             @Override
             public Monitor newMonitor() {
                 return (cluster, acted) -> {
-                    TestResult result = progress.results().get(test);
+                    TestResult result = progress.result(test);
                     return result == null || result.status() != TestResult.Status.FAILED
                             ? null
                             : failure(result).violation();

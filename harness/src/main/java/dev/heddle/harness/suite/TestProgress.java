@@ -2,7 +2,6 @@ package dev.heddle.harness.suite;
 
 import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** The tests of a class in one execution: those that are planned, the running test, and the results so far. */
+/**
+ * The tests of a class in one execution: those that are planned, the running test, and the results so far. Thread-safe,
+ * because a watchdog may end an execution that is still running.
+ */
 public final class TestProgress {
     /** The name under which a failure of the whole class is reported, such as one of its set-up. */
     public static final String FIXTURE = "(fixture)";
@@ -27,7 +29,7 @@ public final class TestProgress {
     private boolean complete;
 
     /** True once the results are final. A thread that was given up as hanging may still report some. */
-    private volatile boolean over;
+    private boolean over;
 
     private record Caught(Throwable thrown, long step) {}
 
@@ -40,18 +42,18 @@ public final class TestProgress {
     // ---- called by frameworks ----
 
     /** Reports a test that is going to run. Not every framework knows its tests in advance. */
-    public void planned(String test) {
+    public synchronized void planned(String test) {
         planned.add(test);
     }
 
     /** Reports the beginning of a test. Not every framework does so. */
-    public void started(String test) {
+    public synchronized void started(String test) {
         running = test;
         firstStep = step.getAsLong();
     }
 
     /** @param thrown the reason of a failure or a skip, or null */
-    public void finished(String test, TestResult.Status status, Throwable thrown) {
+    public synchronized void finished(String test, TestResult.Status status, Throwable thrown) {
         if (over) {
             return;
         }
@@ -82,23 +84,23 @@ public final class TestProgress {
     // ---- called by the simulation ----
 
     /** Reports that code has caught an exception. The first catch tells in which step a test has failed. */
-    public void caught(Throwable thrown) {
+    public synchronized void caught(Throwable thrown) {
         caught.add(new Caught(thrown, step.getAsLong()));
     }
 
     /** Rejects the test that finishes next, or fails it if the behavior exceeds a limit. */
-    public void refused(UncontrolledBehavior behavior) {
+    public synchronized void refused(UncontrolledBehavior behavior) {
         uncontrolled = uncontrolled == null ? behavior : uncontrolled;
     }
 
     /** Fails the test that finishes next, because it would never have ended by itself. */
-    public void hangs(Throwable where) {
+    public synchronized void hangs(Throwable where) {
         hang = where;
         caught(where);
     }
 
     /** Ends an execution that cannot go on. Blames the running test, unless an earlier one may be the cause. */
-    public void abandoned(UncontrolledBehavior behavior) {
+    public synchronized void abandoned(UncontrolledBehavior behavior) {
         if (results.values().stream().allMatch(result -> result.uncontrolled() == null)) {
             refused(behavior);
         }
@@ -110,7 +112,7 @@ public final class TestProgress {
      *
      * @param returned true if the framework has run all tests
      */
-    public void ended(boolean returned) {
+    public synchronized void ended(boolean returned) {
         complete = returned;
         if (uncontrolled != null || hang != null) {
             finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, null);
@@ -121,7 +123,7 @@ public final class TestProgress {
     // ---- results ----
 
     /** Returns true if the framework has run all tests. */
-    public boolean isComplete() {
+    public synchronized boolean isComplete() {
         return complete;
     }
 
@@ -131,12 +133,17 @@ public final class TestProgress {
     }
 
     /** Returns the names of the planned tests, in order. */
-    public List<String> planned() {
+    public synchronized List<String> planned() {
         return List.copyOf(planned);
     }
 
     /** Returns the results by the names of their tests, in the order in which the tests ran. */
-    public Map<String, TestResult> results() {
-        return Collections.unmodifiableMap(results);
+    public synchronized Map<String, TestResult> results() {
+        return new LinkedHashMap<>(results);
+    }
+
+    /** Returns the result of a test, or null if it has none. */
+    public synchronized TestResult result(String test) {
+        return results.get(test);
     }
 }

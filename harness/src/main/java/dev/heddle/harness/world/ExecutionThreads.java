@@ -64,6 +64,8 @@ public final class ExecutionThreads {
     private volatile Thread running;
     private volatile boolean over = true;
     private volatile boolean aborted;
+    /** True during {@link #run}. */
+    private boolean active;
 
     /**
      * Runs an execution on the calling thread, and on others if code waits. All of them have ended on return.
@@ -82,12 +84,16 @@ public final class ExecutionThreads {
         thrown = null;
         suspensions = 0;
         over = false;
-        context.accept(this::runSteps);
-        started.forEach(ExecutionThreads::join);
+        update(true, false);
+        try {
+            context.accept(this::runSteps);
+            started.forEach(ExecutionThreads::join);
+        } finally {
+            update(false, false);
+        }
         started.clear();
         idle.clear();
         if (aborted) {
-            ABORTING.decrementAndGet();
             throw new CancellationException("the execution was aborted");
         } else if (thrown instanceof Error error) {
             throw error;
@@ -143,10 +149,15 @@ public final class ExecutionThreads {
      * {@link CancellationException}, and must not be called again. Any thread may call this method.
      */
     public synchronized void abort() {
-        if (!aborted && !over) {
-            ABORTING.incrementAndGet();
-            aborted = true;
-        }
+        update(active, true);
+    }
+
+    /** Changes the state, and keeps {@link #ABORTING} in step with it. */
+    private synchronized void update(boolean isActive, boolean aborts) {
+        int before = active && aborted ? 1 : 0;
+        active = isActive;
+        aborted |= aborts;
+        ABORTING.addAndGet((active && aborted ? 1 : 0) - before);
     }
 
     /** Returns true if {@link #abort} was called. */

@@ -12,8 +12,8 @@ public final class History {
     private final ArrayList<Action> performed = new ArrayList<>();
     private final ArrayList<Pending> created = new ArrayList<>();
     private final ArrayList<Response> responses = new ArrayList<>();
-    /** The number of messages, timers and tasks created before the current step. */
     private final Set<String> faultMoves = new LinkedHashSet<>();
+    /** The number of messages, timers and tasks created before the current step. */
     private int createdBeforeStep;
     private int size;
     private boolean forgets;

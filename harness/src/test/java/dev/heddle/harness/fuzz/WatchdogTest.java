@@ -33,7 +33,7 @@ class WatchdogTest {
     private Activity activity = Activity.RUNNING;
     private ThreadSample.Heap heap = new ThreadSample.Heap(0, 0);
     private long step = 7;
-    private final Watchdog watchdog = watching(() -> step);
+    private Watchdog watchdog = watching(() -> step);
 
     private Watchdog watching(LongSupplier steps) {
         return new Watchdog(Thread.currentThread(), Watchdog.Progress.ofSteps(steps), thread -> sample());
@@ -184,5 +184,17 @@ class WatchdogTest {
             assertEquals(Activity.WAITING, ThreadSample.of(waiting).activity());
         }
         waiting.join();
+    }
+
+    @Test
+    void workOfManyStepsIsChargedOnlyItsOwnCpuTime() {
+        Watchdog.Limit limit = new Watchdog.Limit(LIMIT_NANOS, "the test has run", "");
+        watchdog = new Watchdog(
+                Thread.currentThread(), new Watchdog.Progress(() -> 1, test -> limit, true), thread -> sample());
+
+        assertEquals(0, hangsAfter(Activity.WAITING, 0.01, 2, 50 * LOOKS));
+        classes++;
+        assertEquals(0, hangsAfter(Activity.LOADING_CLASSES, 1, 1, 1));
+        assertTrue(hangsAfter(Activity.RUNNING, 1, 1, LOOKS * 6 / 10) > 0, "loading a class has reset the budget");
     }
 }

@@ -36,6 +36,7 @@ public class FreshJvm {
     private final String classPath;
     private final TemporaryFolders folders = new TemporaryFolders();
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean abandoned;
 
     /** The exit code of a process, and its standard output and error as text. */
     public record Result(int exit, String out, String err) {
@@ -70,6 +71,9 @@ public class FreshJvm {
                     .start();
             running.add(process);
             try {
+                if (abandoned) {
+                    throw new IOException("the run was stopped");
+                }
                 process.getOutputStream().close();
                 return new Result(exit(process), read(out), PROGRESS.matcher(read(err)).replaceAll(""));
             } finally {
@@ -93,6 +97,7 @@ public class FreshJvm {
 
     /** Kills all running child JVMs and deletes their files, before this process halts. */
     public void abandonAll() {
+        abandoned = true;
         killAll();
         folders.deleteAll();
     }

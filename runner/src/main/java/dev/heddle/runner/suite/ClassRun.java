@@ -68,7 +68,7 @@ final class ClassRun {
             TestVerdict own = verdict(test, tally);
             verdicts.add(sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
         });
-        // A fixture cannot run by itself, and each test runs with it.
+        // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
         return new Result(verdicts, comparable, overLimit, repeatable);
     }

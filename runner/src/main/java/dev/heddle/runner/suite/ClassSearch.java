@@ -20,6 +20,9 @@ import java.util.function.BooleanSupplier;
  * other.
  */
 final class ClassSearch {
+    /** The number of further orders for a test that has only exceeded a limit. Each may take seconds. */
+    private static final int ORDERS_AFTER_EXCESS = 3;
+
     private final TestExecutor executor;
     private final SuiteOptions options;
     private final BooleanSupplier stopped;
@@ -48,6 +51,7 @@ final class ClassSearch {
         }
         search.known.stream().filter(test -> !covers(search.tallies.keySet(), test)).forEach(search::tally);
         search.retired.forEach(search::rejectOtherInvocations);
+        search.retired.keySet().forEach(search::lookForQuickPass);
         return search.tallies;
     }
 
@@ -116,7 +120,23 @@ final class ClassSearch {
         return !selection.tests().isEmpty();
     }
 
-    /** Counts new results. A test that retires may affect the later ones, so only their rejections count. */
+    /** Tells a livelock in some orders, which makes a test flaky, from a test that is too slow in all of them. */
+    private void lookForQuickPass(String test) {
+        TestTally tally = tally(test);
+        int orders = tally.rejection != null || test.equals(TestProgress.FIXTURE)
+                ? 0
+                : Math.min(ORDERS_AFTER_EXCESS, options.executions() - 1);
+        for (int i = 1; i <= orders && tally.passing == null && !stopped.getAsBoolean(); i++) {
+            NumberedExecution execution = new NumberedExecution(options.seed(), i);
+            executor.passesQuickly(selection.with(List.of(test)), test, execution)
+                    .ifPresent(trial -> tally.add(test, trial, (int) execution.number()));
+        }
+    }
+
+    /**
+     * Counts new results. After a test retires, later tests count only if they are rejected, because the retired test
+     * may have affected them.
+     */
     private void count(Trial trial, int number, Set<String> counted) {
         boolean trusted = true;
         for (String test : trial.tests()) {
@@ -127,7 +147,7 @@ final class ClassSearch {
                 tally(test);
                 continue;
             }
-            if (counted.add(test)) {
+            if (counted.add(test) || retired.get(test) == trial) {
                 tally(test).add(test, trial, number);
             }
         }

@@ -57,16 +57,36 @@ public final class EmbeddedSuite {
      */
     public static List<TestVerdict> judge(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
+        return withRejectedTestsRun(type, tests, simulate(type, tests, executions, settings));
+    }
+
+    /**
+     * Runs the rejected ones among some verdicts on the plain runtime, and gives them that result.
+     *
+     * @param tests the names of the tests that the build has selected; empty for all
+     */
+    public static List<TestVerdict> withRejectedTestsRun(
+            Class<?> type, List<String> tests, List<TestVerdict> verdicts) {
+        return plainly(TestClasses.of(type)).withRejectedTestsRun(verdicts, new TestSelection(type.getName(), tests));
+    }
+
+    private static PlainResults plainly(TestClasses classes) {
+        return new PlainResults(new PlainRun(classes, TestLog::print)::run);
+    }
+
+    /** Like {@link #judge}, but leaves the rejected tests as they are. */
+    public static List<TestVerdict> simulate(
+            Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
         SuiteOptions options = options(type, executions, settings);
         Queue<ClassJudge> idle = IDLE.computeIfAbsent(type.getClassLoader(), EmbeddedSuite::closedWith);
-        PlainResults plain = new PlainResults(new PlainRun(options.classes(), TestLog::print)::run);
+        PlainResults plain = plainly(options.classes());
         ClassJudge judge = Objects.requireNonNullElseGet(
                 idle.poll(), () -> new ClassJudge(options.classes(), plain, TestLog::print, () -> false));
         try (TestLog log = new TestLog(type.getSimpleName(), "replaying")) {
             if (options.executions() > 0) {
                 log.begins("running in up to " + Quantity.of(options.executions(), "order"));
             }
-            return plain.withRejectedTestsRun(judge.judge(new TestSelection(type.getName(), tests), options));
+            return judge.judge(new TestSelection(type.getName(), tests), options);
         } finally {
             idle.add(judge);
         }

@@ -1,15 +1,18 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,7 +21,9 @@ final class PlainResults {
     /** The real time that a test may take if its result counts. It may have to download and start a container. */
     private static final Duration LIMIT_IF_COUNTED = Duration.ofMinutes(10);
 
-    private static final Duration LIMIT_OF_COMPARISON = Duration.ofSeconds(30);
+    private static final Duration LEAST_LIMIT_OF_COMPARISON = Duration.ofSeconds(30);
+
+    private static final String COMPARISON = "to see if the failure occurs there too";
 
     private final Runs runs;
 
@@ -32,14 +37,22 @@ final class PlainResults {
     }
 
     /**
-     * Tells for each test that fails in all orders if it passes on the plain runtime. A test that exceeds a limit only
-     * in Heddle is no livelock, and is rejected.
+     * Runs each test that fails in all orders on the plain runtime, and adds that result to its verdict. A test that
+     * exceeds a limit only in Heddle is no livelock, and is rejected.
      */
     List<TestVerdict> compared(ClassRun.Result run) {
-        return revised(run.verdicts(), verdict -> run.comparable().contains(verdict.test()), LIMIT_OF_COMPARISON,
-                "to see if the failure occurs there too", (verdict, plain) -> {
+        Duration limit = Collections.max(List.of(
+                LEAST_LIMIT_OF_COMPARISON, Duration.ofNanos(Watchdog.Limit.ofManySteps("", "").nanos())));
+        if (run.overLimit().contains(TestProgress.FIXTURE)) {
+            return comparedFixture(run.verdicts(), limit);
+        }
+        return revised(run.verdicts(), verdict -> run.comparable().contains(verdict.test()),
+                selection -> runs.run(selection, COMPARISON, limit), (verdict, plain) -> {
                     if (plain == null || plain.status() == Status.SKIPPED) {
                         return noting(verdict, "It could not be compared with the plain runtime.");
+                    } else if (plain.timedOut()) {
+                        return noting(verdict,
+                                "It does not end within " + limit.toSeconds() + " s on the plain runtime either.");
                     } else if (plain.status() == Status.FAILED) {
                         return noting(verdict, "It does not pass on the plain runtime either.");
                     }
@@ -50,10 +63,22 @@ final class PlainResults {
                 });
     }
 
+    /** Compares a fixture that has exceeded a limit. It cannot run alone, so it runs with the first test. */
+    private List<TestVerdict> comparedFixture(List<TestVerdict> verdicts, Duration limit) {
+        boolean ends = verdicts.get(0).outcome() == Kind.FAILED && verdicts.stream()
+                .filter(verdict -> !isFixture(verdict) && !isRejected(verdict)).limit(1)
+                .map(first -> runs.run(new TestSelection(first.className(), List.of(first.test())), COMPARISON, limit))
+                .anyMatch(results -> !results.isEmpty() && !results.containsKey(TestProgress.FIXTURE));
+        return verdicts.stream()
+                .map(verdict -> ends && verdict.outcome() == Kind.FAILED && verdict.executions().failed() == 0
+                        || ends && isFixture(verdict) ? rejected(verdict) : verdict)
+                .toList();
+    }
+
+    /** The details still name the limit, but no longer call the test a livelock. */
     private static TestVerdict rejected(TestVerdict overLimit) {
-        List<String> details =
-                overLimit.details().stream().map(line -> line.replace(TestFailure.LIVELOCK + ": ", "")).toList();
-        return overLimit.with(Kind.REJECTED, "exceeds a limit of Heddle, but passes on the plain runtime", details);
+        return overLimit.with(Kind.REJECTED, "exceeds a limit of Heddle, but passes on the plain runtime",
+                overLimit.details().stream().map(line -> line.replace(TestFailure.LIVELOCK + ": ", "")).toList());
     }
 
     private static TestVerdict noting(TestVerdict verdict, String line) {
@@ -61,14 +86,20 @@ final class PlainResults {
                 Stream.concat(verdict.details().stream(), Stream.of(line)).toList());
     }
 
-    /** Gives each rejected test its result on the plain runtime, for builds that have no other run of their tests. */
-    List<TestVerdict> withRejectedTestsRun(List<TestVerdict> verdicts) {
+    /**
+     * Gives each rejected test its result on the plain runtime, for builds that have no other run of their tests.
+     *
+     * @param selected the tests that the build has selected. They all run if the fixture was rejected before the
+     *     framework named any test.
+     */
+    List<TestVerdict> withRejectedTestsRun(List<TestVerdict> verdicts, TestSelection selected) {
         // The tests of a rejected fixture are rejected too, and their results include the fixture's.
         boolean hasTests = verdicts.stream().anyMatch(verdict -> isRejected(verdict) && !isFixture(verdict));
         List<TestVerdict> tests =
                 verdicts.stream().filter(verdict -> !(hasTests && isRejected(verdict) && isFixture(verdict))).toList();
-        return revised(tests, PlainResults::isRejected, LIMIT_IF_COUNTED,
-                "because Heddle has rejected it; that result counts", PlainResults::counted);
+        return revised(tests, PlainResults::isRejected,
+                rejected -> runs.run(hasTests ? rejected : selected, "because Heddle has rejected it; that result"
+                        + " counts", LIMIT_IF_COUNTED), PlainResults::counted);
     }
 
     private static boolean isRejected(TestVerdict verdict) {
@@ -84,20 +115,19 @@ final class PlainResults {
                 : plain.status() == Status.PASSED ? Kind.PASSED : Kind.SKIPPED;
         return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
                 "on the plain runtime; in Heddle it " + rejected.message(),
-                plain == null ? List.of("its JVM has ended before the test") : plain.failure(), null);
+                plain == null ? List.of("the plain JVM ended before this test reported a result") : plain.failure(),
+                null);
     }
 
     /** @param revision gets a selected verdict and its result, which is null if the test has none */
-    private List<TestVerdict> revised(List<TestVerdict> verdicts, Predicate<TestVerdict> selected, Duration limit,
-            String reason, BiFunction<TestVerdict, PlainRun.Result, TestVerdict> revision) {
+    private static List<TestVerdict> revised(List<TestVerdict> verdicts, Predicate<TestVerdict> selected,
+            Function<TestSelection, Map<String, PlainRun.Result>> run,
+            BiFunction<TestVerdict, PlainRun.Result, TestVerdict> revision) {
         List<String> tests = verdicts.stream().filter(selected).map(TestVerdict::test).toList();
         if (tests.isEmpty()) {
             return verdicts;
         }
-        // If the fixture is rejected before the framework has named any test, the whole class is rejected.
-        TestSelection selection = new TestSelection(
-                verdicts.get(0).className(), tests.contains(TestProgress.FIXTURE) ? List.of() : tests);
-        Map<String, PlainRun.Result> results = runs.run(selection, reason, limit);
+        Map<String, PlainRun.Result> results = run.apply(new TestSelection(verdicts.get(0).className(), tests));
         return verdicts.stream().map(verdict ->
                 selected.test(verdict) ? revision.apply(verdict, worst(results, verdict.test())) : verdict).toList();
     }

@@ -13,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +37,14 @@ public final class PlainRun {
     /** The file that has the status of each test, followed by the lines of its failure. */
     private static final String RESULTS = "results";
 
+    /** The end of the message for a test that reaches the limit. */
+    private static final String TOO_LONG = "has not ended within ";
+
+    private static final int SHOWN_OUTPUT_LINES = 10;
+
+    /** Held during a run. A build would run its classes one after the other, and they may use the same real port. */
+    private static final Object ONE_AT_A_TIME = new Object();
+
     private final TestClasses classes;
     private final Consumer<String> notes;
 
@@ -48,7 +56,13 @@ public final class PlainRun {
      *
      * @param failure the exception with its stack and causes; empty unless the test has failed
      */
-    record Result(TestResult.Status status, List<String> failure) {}
+    record Result(TestResult.Status status, List<String> failure) {
+
+        /** Returns true if the test was still running at the time limit. */
+        boolean timedOut() {
+            return !failure.isEmpty() && failure.get(0).contains(TOO_LONG);
+        }
+    }
 
     /** @param notes receives a line for each run, before it begins */
     PlainRun(TestClasses classes, Consumer<String> notes) {
@@ -60,26 +74,53 @@ public final class PlainRun {
      * Runs the named tests with their fixtures, and no other test of their class.
      *
      * @param reason the reason for the run, as the end of a sentence
-     * @param limit the real time after which a test fails, and the remaining tests are given up
-     * @return the results by the names of the tests; empty if the JVM has ended before the tests
+     * @param limit the real time after which a test fails
+     * @return the results by the names of the tests
      */
     Map<String, Result> run(TestSelection selection, String reason, Duration limit) {
         String tests = selection.tests().isEmpty() ? "" : "#" + String.join(", #", selection.tests());
         notes.accept("running " + selection.className() + tests + " on the plain runtime, " + reason);
+        synchronized (ONE_AT_A_TIME) {
+            return runAll(selection, limit);
+        }
+    }
+
+    /** Starts another JVM for the remaining tests whenever a test has ended its JVM, or has reached the limit. */
+    private Map<String, Result> runAll(TestSelection selection, Duration limit) {
+        Map<String, Result> results = runInOneJvm(selection, limit);
+        List<String> remaining = selection.tests().stream()
+                .filter(test -> results.keySet().stream().noneMatch(new TestSelection("", List.of(test))::includes))
+                .toList();
+        if (!remaining.isEmpty() && remaining.size() < selection.tests().size()) {
+            results.putAll(runAll(selection.with(remaining), limit));
+        }
+        return results;
+    }
+
+    private Map<String, Result> runInOneJvm(TestSelection selection, Duration limit) {
         try {
             Path folder = jvm.folders().create("heddle-plain-");
             try {
                 write(folder.resolve(PROPERTIES), System.getProperties());
-                jvm.run(List.of(classes.assertions() ? "-ea" : "-da"), Stream.concat(
+                write(folder.resolve(RESULTS), new Properties());
+                FreshJvm.Result ended = jvm.run(List.of(classes.assertions() ? "-ea" : "-da"), Stream.concat(
                         Stream.of(joined(classes.path()), "" + folder, "" + limit, selection.className()),
                         selection.tests().stream()).toList());
-                return results(read(folder.resolve(RESULTS)));
+                Map<String, Result> results = results(read(folder.resolve(RESULTS)));
+                return results.isEmpty() && ended.exit() != 0
+                        ? failed("the plain JVM ended with the exit code " + ended.exit(), ended.err())
+                        : results;
             } finally {
                 jvm.folders().delete(folder);
             }
-        } catch (IOException noResults) {
-            return Map.of();
+        } catch (IOException e) {
+            return failed("the plain JVM failed: " + e.getMessage(), "");
         }
+    }
+
+    private static Map<String, Result> failed(String what, String output) {
+        List<String> lines = Stream.concat(Stream.of(what), output.lines().limit(SHOWN_OUTPUT_LINES)).toList();
+        return new TreeMap<>(Map.of(TestProgress.FIXTURE, new Result(TestResult.Status.FAILED, lines)));
     }
 
     /** Kills the JVMs of all runs. Any thread may call this method. */
@@ -125,15 +166,30 @@ public final class PlainRun {
         TestProgress progress = new TestProgress(() -> 0);
         Thread tests = new Thread(() -> runTests(selection, loader, progress), "main");
         tests.setContextClassLoader(loader);
+        Path results = Path.of(arguments[1], RESULTS);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            if (tests.isAlive()) {
+                giveUp(tests, "the test has ended its JVM", progress);
+                save(progress, results);
+            }
+        }));
         tests.start();
-        await(tests, progress, limit);
-        Properties results = new Properties();
-        progress.results().forEach((test, result) -> results.put(test, text(result)));
-        write(Path.of(arguments[1], RESULTS), results);
+        await(tests, progress, limit, results);
+        save(progress, results);
         // Shutdown hooks stop containers and servers, but they may hang too.
         CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> Runtime.getRuntime().halt(0));
         System.exit(0);
+    }
+
+    private static synchronized void save(TestProgress progress, Path file) {
+        Properties results = new Properties();
+        progress.results().forEach((test, result) -> results.put(test, text(result)));
+        try {
+            write(file, results);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static String text(TestResult result) {
@@ -150,8 +206,9 @@ public final class PlainRun {
         }
     }
 
-    /** Waits until the tests have ended, or one of them has reached the limit. */
-    private static void await(Thread tests, TestProgress progress, Duration limit) throws InterruptedException {
+    /** Waits until the tests have ended, or one of them has reached the limit. Saves each new result. */
+    private static void await(Thread tests, TestProgress progress, Duration limit, Path results)
+            throws InterruptedException {
         int finished = 0;
         long sinceNanos = WallClock.nanos();
         while (tests.isAlive() && WallClock.nanos() - sinceNanos < limit.toNanos()) {
@@ -159,14 +216,19 @@ public final class PlainRun {
             if (progress.count() != finished) {
                 finished = progress.count();
                 sinceNanos = WallClock.nanos();
+                save(progress, results);
             }
         }
-        boolean ended = !tests.isAlive();
-        if (!ended) {
-            Throwable where = new TimeoutException("the test has not ended within " + limit.toSeconds() + " s");
-            where.setStackTrace(tests.getStackTrace());
-            progress.hangs(where);
+        if (tests.isAlive()) {
+            giveUp(tests, "the test " + TOO_LONG + limit.toSeconds() + " s", progress);
         }
-        progress.ended(ended);
+    }
+
+    /** Fails the running test. */
+    private static void giveUp(Thread tests, String reason, TestProgress progress) {
+        Throwable where = new IllegalStateException(reason);
+        where.setStackTrace(tests.getStackTrace());
+        progress.hangs(where);
+        progress.ended(false);
     }
 }

@@ -49,11 +49,14 @@ final class TestExecutor implements AutoCloseable {
     private static final String MORE_TIME =
             "end the loop; if the test only needs more time, start the JVM with -D" + Watchdog.PROPERTY + "=60s";
 
+    private static final double HURRIED = 1.0 / 3;
+
     private final TestClasses classes;
     private final BooleanSupplier stopped;
     private final List<TestLoader> loaders = new ArrayList<>();
     private TestLoader loader;
     private Opened opened;
+    private boolean hurried;
 
     /** Returns true if no further execution may begin; see {@link #within}. */
     private BooleanSupplier tooLate = () -> false;
@@ -81,6 +84,20 @@ final class TestExecutor implements AutoCloseable {
         TestProgram program = open(selection, focus).program;
         return run(order, focus, StepListener.NONE, world -> world.deviations().search(
                 new RandomDeviations(world, seed, program.progress()::count)));
+    }
+
+    /**
+     * Runs an execution of a search with a third of the fixed order's limits. Returns the trial if the test has passed
+     * within them, and so is clearly not just slow.
+     */
+    Optional<Trial> passesQuickly(TestSelection selection, String test, NumberedExecution execution) {
+        hurried = true;
+        try {
+            return Optional.of(search(selection, "", execution))
+                    .filter(trial -> trial.passed(test) && trial.steps() < TestProgram.MAX_STEPS * HURRIED);
+        } finally {
+            hurried = false;
+        }
     }
 
     /** Repeats an execution. Ignores deviations whose steps do not occur. */
@@ -136,6 +153,8 @@ final class TestExecutor implements AutoCloseable {
             }
             return replay.choose(world);
         };
+        // An execution that is given up before its start must not show the results of the last one.
+        program.begin(() -> 0);
         runWithinLimits(() -> coordinator.run(order.seed(), strategy, listener), own, order.seed());
         List<Event> chosen = coordinator.world().deviations().chosen();
         return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),
@@ -158,13 +177,13 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /** Returns the limits of each step and of each test. A test's limit also ends a loop that sleeps or sends. */
-    private static List<Watchdog.Progress> measures(Opened own, long seed) {
-        int patience = TestProgram.patience(seed);
+    private List<Watchdog.Progress> measures(Opened own, long seed) {
+        double patience = hurried ? HURRIED : TestProgram.patience(seed);
         Watchdog.Limit ofStep =
                 Watchdog.Limit.ofStep("the test has been computing without a pause", MORE_TIME).times(patience);
         Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
-        return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep),
-                new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest));
+        return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep, false),
+                new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest, true));
     }
 
     /** Ends an execution that may still be running. Its classes are given up, as their state may be half changed. */

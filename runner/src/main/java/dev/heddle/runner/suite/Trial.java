@@ -17,7 +17,7 @@ import java.util.Optional;
 record Trial(Order order, TestProgress progress, Map<String, TestFailure> failures, long steps) {
     /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
-        TestResult result = progress.results().get(test);
+        TestResult result = progress.result(test);
         return result == null
                 ? test.equals(TestProgress.FIXTURE) && progress.isComplete()
                 : result.status() == TestResult.Status.PASSED;
@@ -39,7 +39,7 @@ record Trial(Order order, TestProgress progress, Map<String, TestFailure> failur
 
     /** Returns the {@link #rejection} or the {@link #excess} of a test, or null. */
     UncontrolledBehavior uncontrolled(String test) {
-        TestResult result = progress.results().get(test);
+        TestResult result = progress.result(test);
         return result == null ? null : result.uncontrolled();
     }
 

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PlainResultsTest {
+    private static final TestSelection ALL = TestSelection.parse("C");
+
     private final List<List<String>> runs = new ArrayList<>();
 
     private PlainResults plainly(Map<String, Status> results) {
@@ -58,7 +60,7 @@ class PlainResultsTest {
         List<TestVerdict> verdicts = Stream.concat(Stream.of(verdict("simulated", Kind.PASSED)),
                 Stream.of("a", "b", "c", "d", "e[1]").map(test -> verdict(test, Kind.REJECTED))).toList();
         List<TestVerdict> counted = plainly(Map.of("a", Status.PASSED, "b", Status.FAILED, "c", Status.SKIPPED,
-                "e[1]", Status.PASSED, "e[2]", Status.FAILED)).withRejectedTestsRun(verdicts);
+                "e[1]", Status.PASSED, "e[2]", Status.FAILED)).withRejectedTestsRun(verdicts, ALL);
         assertEquals(List.of(List.of("a", "b", "c", "d", "e[1]")), runs);
         assertEquals(List.of("simulated passed", "a passed", "b failed", "c skipped", "d failed", "e[1] failed"),
                 outcomes(counted));
@@ -68,7 +70,7 @@ class PlainResultsTest {
     void aFixtureThatFailsPlainlyFailsItsTests() {
         List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.REJECTED), verdict("a", Kind.REJECTED));
         PlainResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));
-        assertEquals(List.of("a failed"), outcomes(plain.withRejectedTestsRun(verdicts)));
+        assertEquals(List.of("a failed"), outcomes(plain.withRejectedTestsRun(verdicts, ALL)));
     }
 
     @Test
@@ -76,5 +78,25 @@ class PlainResultsTest {
         TestVerdict verdict = ClassJudge.notRun(TestSelection.parse("C"), new IllegalStateException("broken"));
         assertEquals(Kind.FAILED, verdict.outcome());
         assertTrue(verdict.details().get(0).startsWith("this is a bug in Heddle"), verdict.details().get(0));
+    }
+
+    @Test
+    void aFixtureThatIsRejectedBeforeItNamesItsTestsRunsOnlyTheSelectedOnes() {
+        plainly(Map.of("a", Status.PASSED)).withRejectedTestsRun(
+                List.of(verdict(TestProgress.FIXTURE, Kind.REJECTED)), TestSelection.parse("C#a"));
+
+        assertEquals(List.of(List.of("a")), runs);
+    }
+
+    @Test
+    void aSlowFixtureIsRejectedIfItEndsPlainly() {
+        List<TestVerdict> verdicts = List.of(
+                verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.FAILED), verdict("b", Kind.FAILED));
+        ClassRun.Result run = new ClassRun.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
+
+        assertEquals(List.of("(fixture) rejected", "a rejected", "b rejected"),
+                outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
+        assertEquals(List.of(List.of("a")), runs);
+        assertEquals(verdicts, plainly(Map.of(TestProgress.FIXTURE, Status.FAILED)).compared(run));
     }
 }

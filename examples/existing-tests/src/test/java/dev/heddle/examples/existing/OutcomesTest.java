@@ -207,6 +207,7 @@ class OutcomesTest {
         assertOutcome(Kind.FAILED, instead.get("failsOutside"));
         assertSays("on the plain runtime", instead.get("failsOutside"));
         assertSays("expected: <1> but was: <0>", instead.get("failsOutside"));
+        assertSays("the test has ended its JVM", instead.get("exitsOutside"));
     }
 
     @Test
@@ -221,5 +222,16 @@ class OutcomesTest {
     void overloadedMethodsAreNotReportedAsSkipped() {
         assertEquals(List.of(Kind.PASSED, Kind.PASSED, Kind.PASSED),
                 judge("awkward.Overloaded", 1).values().stream().map(TestVerdict::outcome).toList());
+    }
+
+    @Test
+    void aRejectedFixtureMaySkipItsTestsOnThePlainRuntime() {
+        assertOutcome(Kind.SKIPPED, judge("awkward.OptionalDatabase", 1).get("readsARow"));
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "6s")
+    void aLivelockInOnlyTheFixedOrderIsFlaky() {
+        assertOutcome(Kind.FLAKY, test("awkward.RacyLoop", 10, RunControl.NONE).get("dependsOnChance"));
     }
 }
