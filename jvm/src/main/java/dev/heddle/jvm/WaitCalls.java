@@ -43,8 +43,10 @@ public final class WaitCalls {
         }
         Thread owner = DeadlockDetector.ownerOf(thread.blocker);
         if (owner == null) {
-            // A fair lock may be free while the first thread in its queue has not had its turn.
-            return thread.process.jvm.suspended.stream().noneMatch(other -> other.blocker == thread.blocker);
+            // A lock may be free while the first thread in its queue has not had its turn.
+            SimulatedThread first =
+                    SimulatedThread.on(((AbstractQueuedSynchronizer) thread.blocker).getFirstQueuedThread());
+            return first == null || first == thread || first.process.jvm != thread.process.jvm;
         }
         Carrier carrier = Carrier.of(owner);
         return carrier == null ? owner.isAlive() : carrier.home != thread.process.jvm;
