@@ -55,6 +55,8 @@ record Availability(Definition scenario, Duration limit, Predicate<ClientEvent.A
         /** The last answer that did not count, by the text of the repeated command. */
         private final Map<String, String> errors = new HashMap<>();
 
+        private final FairEndMonitor reader =
+                scenario.readBacks == null ? null : (FairEndMonitor) scenario.readBacks.newMonitor();
         private boolean confirmed;
         private long calmSinceNanos;
         private long checkedNanos;
@@ -129,7 +131,9 @@ record Availability(Definition scenario, Duration limit, Predicate<ClientEvent.A
                     scenario.nodes().stream().filter(node -> scenario.commands().sends(command.text(), node)).toList(),
                     command.text())).toList();
             repeating = true;
-            return queries;
+            // A repetition could restore a lost write, so all acknowledged commands are read back first.
+            List<Query> reads = reader == null ? List.of() : reader.queries(cluster);
+            return reads.isEmpty() ? queries : reads;
         }
 
         @Override

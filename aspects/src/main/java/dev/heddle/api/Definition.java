@@ -51,6 +51,8 @@ public final class Definition {
     /** True if all nodes run the same code with the same settings, so that they cannot choose their own addresses. */
     boolean identicalNodes;
     boolean realRemoting;
+    /** The property that reads acknowledged commands back, or null. */
+    AcknowledgedCommands readBacks;
     final List<Service<?>> services = new ArrayList<>();
     int clients = DEFAULT_CLIENTS;
     Set<FaultKind> tolerates = Set.of();

@@ -214,7 +214,8 @@ public abstract sealed class ScenarioProperties permits Scenario {
      * @param within the virtual time that the system needs to recover; the queries then get the same time again
      */
     public Scenario acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
-        return property(liveness(within.multipliedBy(2), new AcknowledgedCommands(definition, acknowledgements)));
+        definition.readBacks = new AcknowledgedCommands(definition, acknowledgements);
+        return property(liveness(within.multipliedBy(2), definition.readBacks));
     }
 
     /** Adds {@code state-survives-restart}: a node's persistent actor recovers the state that it had before a crash. */

@@ -67,6 +67,7 @@ class PromisesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stateSurvivesRestart    | careless         | 100 | state-survives-restart
+            available and durable   | in memory        | 999 | acknowledged-commands-survive
             staysAvailable          | http 503         |   5 | available
             staysAvailable          | http 404         |   5 | silent
             staysAvailable with 503 | http 503         |   5 | silent

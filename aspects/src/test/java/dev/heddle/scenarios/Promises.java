@@ -25,7 +25,9 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -104,6 +106,9 @@ public final class Promises {
                     "", (state, command, answer) -> answer == null || answer.equals("right") ? state : null);
             case "commandsSurvive" -> system.acknowledgedCommandsSurvive(SOON,
                     (command, answer, client) -> answer.equals("ok") ? new ReadBack("get", "stored"::equals) : null);
+            case "available and durable" -> system.tolerates("crash", "recover").staysAvailable(SOON)
+                    .acknowledgedCommandsSurvive(SOON, (command, answer, client) ->
+                            command.equals("put") ? new ReadBack("get", "stored"::equals) : null);
             case "noDeadLetters" -> system.noDeadLetters();
             case "noUnhandledMessages" -> system.noUnhandledMessages();
             case "answersAreDurable" -> system.answersAreDurable().tolerates("crash", "recover");
@@ -117,6 +122,13 @@ public final class Promises {
         return switch (name) {
             case "http 503" -> http(503);
             case "http 404" -> http(404);
+            case "in memory" -> Scenario.of(node("server", n -> {
+                Set<Object> seen = new HashSet<>();
+                return new Server((context, command) -> {
+                    seen.add(command);
+                    context.getSender().tell(seen.contains("put") ? "stored" : "unknown", context.getSelf());
+                });
+            })).clientsSend(rng -> "put");
             case "durable state" -> {
                 var profile = node("profile", n -> new Profile());
                 yield Scenario.of(profile).clientsSend(rng -> "put");

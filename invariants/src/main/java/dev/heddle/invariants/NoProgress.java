@@ -48,6 +48,8 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet answered = new BitSet();
+        /** The last answer to a probe that was an error, or null. */
+        private String refusal;
         private int seen;
         private boolean probed;
         private boolean probeAnswered;
@@ -69,7 +71,8 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             int waiting = answered.nextClearBit(0);
             if (probed && !probeAnswered) {
                 return Violation.of(ID, List.of(), "after faults have stopped, no node answers as promised to "
-                        + operations.get(operations.size() - 1).text());
+                        + operations.get(operations.size() - 1).text()
+                        + (refusal == null ? "" : "; the last answer is " + Text.line(refusal)));
             } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
@@ -92,6 +95,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
                 boolean error = ((ClientEvent.Answered) event).error();
                 answered.set(event.operation());
                 served |= !error;
+                refusal = probe && error ? event.text() : refusal;
                 probeAnswered |= probe && !error;
             }
         }

@@ -11,6 +11,7 @@ import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.LogLine;
 import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.Node;
+import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.World;
@@ -108,7 +109,8 @@ final class TestSystem implements TargetSystem {
             beginTest();
             over |= progress.results().containsKey(focus);
         } else if (world.history().steps() - sinceStep > maxSteps()) {
-            String what = "the test took more than " + Quantity.of(maxSteps(), "step");
+            String what = "the test took more than " + Quantity.of(maxSteps(), "step")
+                    + (world.history().current() instanceof Pending last ? ", the last in " + last.receiver() : "");
             progress.refused(UncontrolledBehavior.overLimit(
                     what, "send fewer messages, or stop actors that keep each other busy", whereMainWaits(what)));
             end(false);
