@@ -203,7 +203,7 @@ final class FuzzCommand extends Subcommand {
             output().remark(distribution.savePart(result, classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
-        if (campaign != null) {
+        if (campaign != null && result.primary().isPresent()) {
             output().detail("all finds are in " + FuzzReport.text(campaign));
         }
         report.errors().forEach(output()::remark);

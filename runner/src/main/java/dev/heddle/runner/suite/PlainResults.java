@@ -47,7 +47,8 @@ final class PlainResults {
             return comparedFixture(run.verdicts(), limit);
         }
         return revised(run.verdicts(), verdict -> run.comparable().contains(verdict.test()),
-                selection -> runs.run(selection, COMPARISON, limit), (verdict, plain) -> {
+                selection -> runs.run(selection, COMPARISON, limit), (verdict, results) -> {
+                    PlainRun.Result plain = worst(results, verdict.test());
                     if (plain == null || plain.status() == Status.SKIPPED) {
                         return noting(verdict, "It could not be compared with the plain runtime.");
                     } else if (plain.timedOut()) {
@@ -55,11 +56,13 @@ final class PlainResults {
                                 "It does not end within " + limit.toSeconds() + " s on the plain runtime either.");
                     } else if (plain.status() == Status.FAILED) {
                         return noting(verdict, "It does not pass on the plain runtime either.");
+                    } else if (!run.overLimit().contains(verdict.test())) {
+                        return noting(verdict,
+                                "It passes on the plain runtime, so the difference is probably Heddle's own.");
                     }
-                    return run.overLimit().contains(verdict.test())
-                            ? rejected(verdict)
-                            : noting(verdict, "It passes on the plain runtime, so the difference is probably"
-                                    + " Heddle's own.");
+                    return results.containsKey(PlainRun.BUSY)
+                            ? noting(verdict, "It passes on the plain runtime, but a thread goes on computing there.")
+                            : rejected(verdict);
                 });
     }
 
@@ -110,7 +113,8 @@ final class PlainResults {
         return verdict.test().equals(TestProgress.FIXTURE);
     }
 
-    private static TestVerdict counted(TestVerdict rejected, PlainRun.Result plain) {
+    private static TestVerdict counted(TestVerdict rejected, Map<String, PlainRun.Result> results) {
+        PlainRun.Result plain = worst(results, rejected.test());
         Kind outcome = plain == null || plain.status() == Status.FAILED ? Kind.FAILED
                 : plain.status() == Status.PASSED ? Kind.PASSED : Kind.SKIPPED;
         return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
@@ -119,17 +123,17 @@ final class PlainResults {
                 null);
     }
 
-    /** @param revision gets a selected verdict and its result, which is null if the test has none */
+    /** @param revision gets a selected verdict, and the results of the run */
     private static List<TestVerdict> revised(List<TestVerdict> verdicts, Predicate<TestVerdict> selected,
             Function<TestSelection, Map<String, PlainRun.Result>> run,
-            BiFunction<TestVerdict, PlainRun.Result, TestVerdict> revision) {
+            BiFunction<TestVerdict, Map<String, PlainRun.Result>, TestVerdict> revision) {
         List<String> tests = verdicts.stream().filter(selected).map(TestVerdict::test).toList();
         if (tests.isEmpty()) {
             return verdicts;
         }
         Map<String, PlainRun.Result> results = run.apply(new TestSelection(verdicts.get(0).className(), tests));
-        return verdicts.stream().map(verdict ->
-                selected.test(verdict) ? revision.apply(verdict, worst(results, verdict.test())) : verdict).toList();
+        return verdicts.stream().map(verdict -> selected.test(verdict) ? revision.apply(verdict, results) : verdict)
+                .toList();
     }
 
     /**

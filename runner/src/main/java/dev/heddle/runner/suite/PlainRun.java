@@ -17,12 +17,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +39,11 @@ public final class PlainRun {
 
     /** The file that has the status of each test, followed by the lines of its failure. */
     private static final String RESULTS = "results";
+
+    /** The name of a result that exists if a thread still computes long after the last test. */
+    static final String BUSY = "(busy)";
+
+    private static final int BUSY_POLLS = 100;
 
     /** The end of the message for a test that reaches the limit. */
     private static final String TOO_LONG = "has not ended within ";
@@ -175,6 +183,9 @@ public final class PlainRun {
         }));
         tests.start();
         await(tests, progress, limit, results);
+        if (!tests.isAlive() && staysBusy()) {
+            progress.finished(BUSY, TestResult.Status.SKIPPED, null);
+        }
         save(progress, results);
         // Shutdown hooks stop containers and servers, but they may hang too.
         CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
@@ -222,6 +233,18 @@ public final class PlainRun {
         if (tests.isAlive()) {
             giveUp(tests, "the test " + TOO_LONG + limit.toSeconds() + " s", progress);
         }
+    }
+
+    /** Returns true if some thread computes without a pause for ten seconds. */
+    private static boolean staysBusy() {
+        Set<Thread> busy = new HashSet<>(Thread.getAllStackTraces().keySet());
+        busy.remove(Thread.currentThread());
+        for (int i = 0; i < BUSY_POLLS && !busy.isEmpty(); i++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(i == 0 ? 0 : POLL_MILLIS));
+            busy.removeIf(thread -> thread.getState() != Thread.State.RUNNABLE
+                    || Stream.of(thread.getStackTrace()).limit(1).allMatch(StackTraceElement::isNativeMethod));
+        }
+        return !busy.isEmpty();
     }
 
     /** Fails the running test. */

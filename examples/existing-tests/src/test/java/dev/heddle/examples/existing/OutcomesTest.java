@@ -87,7 +87,7 @@ class OutcomesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ordinary.S01CausalOrder", "ordinary.S02NoMessage", "ordinary.S05Awaitility",
         "ordinary.S07TestActorRef", "ordinary.S09LogFilters", "ordinary.S11SharedSystem", "ordinary.S12MockitoTimeout",
-        "ordinary.S16Artery", "kits.TestKits", "kits.RoutesInJunit4"})
+        "ordinary.S16Artery", "kits.TestKits", "kits.RoutesInJunit4", "awkward.BusyPool"})
     void soundTestsPassInEachOrder(String name) {
         Collection<TestVerdict> verdicts = judge(name, 10).values();
         assertFalse(verdicts.isEmpty());
@@ -233,5 +233,14 @@ class OutcomesTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "6s")
     void aLivelockInOnlyTheFixedOrderIsFlaky() {
         assertOutcome(Kind.FLAKY, test("awkward.RacyLoop", 10, RunControl.NONE).get("dependsOnChance"));
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
+    void aLoopInAnotherThreadFails() {
+        TestVerdict verdict = test("awkward.Background", 1, RunControl.NONE).get("leavesALoopBehind");
+
+        assertOutcome(Kind.FAILED, verdict);
+        assertSays("a thread goes on computing there", verdict);
     }
 }
