@@ -20,44 +20,29 @@
 
   <modules>
     <module>harness</module>
-    <module>raft-target</module>
-    <module>invariants</module>
-    <module>raft-invariants</module>
+    <module>invariants/general</module>
+    <module>invariants/raft</module>
     <module>minimizer</module>
     <module>report</module>
-    <module>debugger</module>
     <module>jvm</module>
-    <module>loading</module>
-    <module>frameworks</module>
-    <module>aspects</module>
+    <module>api</module>
+    <module>system</module>
+    <module>aspects/common</module>
     <module>runner</module>
-    <module>junit</module>
-    <module>akka</module>
-    <module>aspects-pekko</module>
-    <module>examples/pingpong</module>
-    <module>examples/failover</module>
-    <module>examples/two-phase-commit</module>
-    <module>examples/reliable-broadcast</module>
-    <module>examples/dining-philosophers</module>
-    <module>examples/failure-detector</module>
-    <module>examples/failure-models</module>
-    <module>examples/raft</module>
-    <module>examples/typed-bank</module>
+    <module>tools/junit</module>
+    <module>aspects/akka</module>
+    <module>aspects/pekko</module>
+    <module>raft-target</module>
+    <module>examples/protocols</module>
+    <module>tools/cli</module>
+    <module>tools/maven-plugin</module>
+    <module>tools/join</module>
     <module>examples/orders</module>
+    <module>examples/typed-bank</module>
     <module>examples/shopping-cart</module>
-    <module>examples/libraries</module>
-    <module>examples/existing-tests</module>
     <module>examples/cluster</module>
     <module>examples/web-shop</module>
-    <module>examples/known-bugs</module>
-    <module>examples/opendaylight</module>
-    <module>examples/opendaylight-ownership</module>
-    <module>cli</module>
-    <module>conformance</module>
-    <module>maven-plugin</module>
-    <module>join</module>
-    <module>benchmarks</module>
-    <module>examples/cluster-defects</module>
+    <module>examples/existing-tests</module>
   </modules>
 
   <properties>
@@ -77,6 +62,10 @@
     <jackson.version>2.21.2</jackson.version>
     <asm.version>9.9.1</asm.version>
     <archunit.version>1.4.1</archunit.version>
+    <!-- The JUnit tags of the tests that run. The profile "checks" runs the others. -->
+    <test.tier>!long</test.tier>
+    <!-- The profile "coverage" sets it. -->
+    <test.agent/>
     <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Tests run many classes for a
          short time, so the optimizing compiler costs more than it gains, and classes and their code need much room. -->
     <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
@@ -190,11 +179,6 @@
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
-        <artifactId>heddle-frameworks</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
         <artifactId>heddle-harness</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -221,11 +205,6 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-report</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
-        <artifactId>heddle-loading</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -260,53 +239,28 @@
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
-        <artifactId>heddle-debugger</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
         <artifactId>heddle-raft-target</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-philosophers</artifactId>
+        <artifactId>heddle-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-failure-detector</artifactId>
+        <artifactId>heddle-system</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-failure-models</artifactId>
+        <artifactId>heddle-example-protocols</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-raft</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-pingpong</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-failover</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-two-phase-commit</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.heddle</groupId>
-        <artifactId>heddle-example-reliable-broadcast</artifactId>
-        <version>${project.version}</version>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy-agent</artifactId>
+        <version>1.18.17</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -316,6 +270,12 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.0</version>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -346,7 +306,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${heddle.test.jvm}</argLine>
+            <argLine>@{test.agent} ${heddle.test.jvm}</argLine>
+            <groups>${test.tier}</groups>
+            <!-- Only failures are printed. All other output is in target/surefire-reports. -->
+            <printSummary>false</printSummary>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <!-- Akka is woven once for the tests of all modules, and again when the aspects change. -->
@@ -389,12 +353,138 @@
               <version>${aspectj.version}</version>
             </dependency>
           </dependencies>
+          <!-- javac compiles src/main/java; ajc then compiles src/main/aspect against it. So no Java names an aspect:
+               it reaches what aspects add to an object through an interface that they make the object implement. -->
+          <configuration>
+            <forceAjcCompile>true</forceAjcCompile>
+            <complianceLevel>${maven.compiler.release}</complianceLevel>
+            <sources><source><basedir>${project.basedir}/src/main/aspect</basedir></source></sources>
+            <!-- Nothing is woven here, so no advice matches. -->
+            <Xlint>ignore</Xlint>
+            <argumentFileDirectory>${project.build.directory}</argumentFileDirectory>
+          </configuration>
+          <executions>
+            <execution>
+              <phase>process-classes</phase>
+              <goals><goal>compile</goal></goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- mvn -N spotless:apply formats the Java files of all modules. -->
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>**/src/**/*.java</include>
+              </includes>
+              <excludes>
+                <exclude>**/target/**</exclude>
+                <!-- Tests that other people have written, in their own style. -->
+                <exclude>**/existing/ordinary/**</exclude>
+              </excludes>
+              <eclipse>
+                <file>${maven.multiModuleProjectDirectory}/.mvn/format.properties</file>
+              </eclipse>
+              <importOrder><order>\#,</order></importOrder>
+              <trimTrailingWhitespace/>
+              <endWithNewline/>
+            </java>
+          </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.9.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
   </build>
 
   <profiles>
+    <!-- The long checks: searches, conformance, real systems and nested builds. -->
+    <profile>
+      <id>checks</id>
+      <properties>
+        <test.tier>long</test.tier>
+      </properties>
+      <modules>
+        <module>checks/libraries</module>
+        <module>checks/known-bugs</module>
+        <module>checks/opendaylight</module>
+        <module>checks/opendaylight-ownership</module>
+        <module>checks/conformance</module>
+        <module>checks/benchmarks</module>
+        <module>checks/cluster-defects</module>
+      </modules>
+    </profile>
+    <!-- Static analysis of the main code: mvn clean package -Plint -Dmaven.test.skip -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <!-- The last version that runs on Java 17. -->
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>2.42.0</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId>
+                      <artifactId>nullaway</artifactId>
+                      <version>0.12.10</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Line coverage; see CONTRIBUTING.md. All modules write one file, because tests also run the modules below. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <jacoco.destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>test.agent</propertyName>
+                  <includes><include>dev.heddle.*</include></includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Adds what a repository for releases asks for; see CONTRIBUTING.md. -->
     <profile>
       <id>release</id>

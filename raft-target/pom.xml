@@ -9,11 +9,27 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>heddle-raft-target</artifactId>
-  <name>Heddle: a Raft on Akka</name>
+  <name>Heddle: the bundled Raft</name>
+  <description>A Raft on Akka with seeded bugs, and its scenario.</description>
+
   <dependencies>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-akka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-raft-invariants</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor_${scala.binary.version}</artifactId>
+    </dependency>
+    <!-- Only to compile against the API. -->
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 </project>

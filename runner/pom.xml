@@ -10,26 +10,16 @@
   </parent>
   <artifactId>heddle-runner</artifactId>
   <name>Heddle: runner</name>
-  <description>Runs a search and verifies, minimizes, explains and saves its finds.</description>
+  <description>Runs a search or existing tests, and verifies, minimizes, explains and saves their finds.</description>
 
   <dependencies>
-    <!-- Provided: users choose the adapter, with heddle-akka or heddle-pekko. Both have the API's classes. -->
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-system</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-aspects</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-invariants</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-loading</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-frameworks</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -39,6 +29,26 @@
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.scala-sbt</groupId>
+      <artifactId>test-interface</artifactId>
+    </dependency>
+    <!-- Provided: the frameworks are those on the class path of the tests. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-engine</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit-pioneer</groupId>
+      <artifactId>junit-pioneer</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

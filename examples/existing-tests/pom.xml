@@ -118,7 +118,6 @@
       <plugin>
         <!-- Copies the libraries for use with the heddle command. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
         <executions>
           <execution>
             <id>lib</id>

@@ -32,7 +32,6 @@
       <plugin>
         <!-- Copies Akka Typed and its dependencies for use with the heddle command. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
         <executions>
           <execution>
             <id>lib</id>

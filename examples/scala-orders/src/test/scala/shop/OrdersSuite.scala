@@ -2,7 +2,7 @@ package shop
 
 import dev.heddle.Heddle
 import dev.heddle.api.Scenario
-import dev.heddle.api.Scenario.node
+import dev.heddle.api.akka.Actors.node
 import java.time.Duration
 import scala.concurrent.duration.{DurationInt, FiniteDuration}
 

@@ -1,7 +1,8 @@
 package dev.heddle;
 
+import dev.heddle.api.Check;
 import dev.heddle.api.ScenarioSupplier;
-import dev.heddle.runner.check.Check;
+import dev.heddle.runner.check.CheckSettings;
 
 /**
  * Checks scenarios from any test framework, or from a {@code main} method:
@@ -27,8 +28,8 @@ public final class Heddle {
         settings().check(scenario);
     }
 
-    /** Returns settings to change, as in {@code Heddle.settings().seed(7).faults("crash").check(ShopTest::shop)}. */
+    /** Returns settings to change, as in {@code Heddle.settings().seed(7).faults(CRASH).check(ShopTest::shop)}. */
     public static Check settings() {
-        return new Check();
+        return new CheckSettings();
     }
 }

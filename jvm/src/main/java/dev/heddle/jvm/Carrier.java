@@ -1,6 +1,9 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.ApplicationLog;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.jvm.rewriting.Memory;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +16,7 @@ import java.util.function.Supplier;
  * <p>Carriers are found through a table, because a thread's thread-local variables are swapped for those of the
  * simulated thread that it runs.
  */
-final class Carrier {
+public final class Carrier {
     private static final long ID = Memory.offset(Thread.class, "tid");
     private static final Entry[] TABLE = new Entry[1 << 12];
 
@@ -51,25 +54,25 @@ final class Carrier {
     }
 
     /** Returns the carrier of the calling thread if it is in a simulation now, otherwise null. */
-    static Carrier current() {
+    public static Carrier current() {
         Carrier carrier = of(Thread.currentThread());
         return carrier == null || carrier.jvm == null ? null : carrier;
     }
 
     /** Returns the process whose clock and static fields this thread sees. */
-    SimulatedProcess process() {
+    public SimulatedProcess process() {
         return running != null ? running.process : jvm.observed;
     }
 
     /** Records that the running code has read something that differs between processes. */
-    void dependsOnProcess() {
+    public void dependsOnProcess() {
         if (initialization != null) {
             initialization.dependsOnProcess = true;
         }
     }
 
     /** Returns 64 uniform random bits. Only a node's own code draws from the node's generator. */
-    long draw() {
+    public long draw() {
         if (initialization != null && initializers == 0) {
             return initialization.draw();
         } else if (running == null) {
@@ -78,8 +81,23 @@ final class Carrier {
         return running.process.node() == null ? running.process.drawAside() : jvm.port.random().nextLong();
     }
 
+    /** Returns 64 random bits that leave the node's generator as it is. */
+    public long drawAside() {
+        return running != null && initialization == null ? running.process.drawAside() : process().statics.drawAside();
+    }
+
+    /** Returns true within the initializer of a class that all processes share. */
+    public boolean runsSharedInitializer() {
+        return initializers > 0;
+    }
+
+    /** Returns true if the results of the running code may be kept for later executions. */
+    public boolean outlivesExecution() {
+        return initialization != null || initializers > 0 || running != null && running.process.node() == null;
+    }
+
     /** Returns the log of the code that the calling thread runs, or null if it runs no code of a node. */
-    static ApplicationLog log() {
+    public static ApplicationLog log() {
         Carrier carrier = current();
         if (carrier != null && carrier.initializers > 0) {
             // The initializer belongs to no execution, so its lines are dropped.
@@ -114,6 +132,40 @@ final class Carrier {
         running = null;
         try {
             return code.get();
+        } finally {
+            jvm = inside;
+            running = before;
+        }
+    }
+
+    /**
+     * Returns the error that ends the calling code. A node's call is reported as uncontrolled behavior, and the call of
+     * a scenario's function as an error in the scenario.
+     */
+    public static Error refusal(String what, String remedy) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            return thread.refuse(what, remedy);
+        }
+        Carrier carrier = current();
+        SimulatedThread initializing = carrier != null && carrier.initializers > 0 ? carrier.beforeInitializers : null;
+        if (initializing != null && initializing.process.onRefusal != null) {
+            // The class stays broken for all processes, so this execution must not go on either.
+            Error error = initializing.refuse(what, remedy);
+            carrier.jvm.port.uncontrolled(new UncontrolledBehavior(error.getMessage(), remedy, error));
+            return error;
+        }
+        return HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
+    }
+
+    /** Loads a class {@link #outside} of the simulation. Needs no lambda, for which the JVM would load classes. */
+    public Class<?> loadOutside(ClassLoader loader, String name) throws ClassNotFoundException {
+        SimulatedJvm inside = jvm;
+        SimulatedThread before = running;
+        jvm = null;
+        running = null;
+        try {
+            return loader.loadClass(name);
         } finally {
             jvm = inside;
             running = before;

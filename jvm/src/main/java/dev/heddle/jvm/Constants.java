@@ -1,6 +1,8 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -13,16 +15,6 @@ final class Constants {
     /** Larger structures, and those with cycles, count as mutable. */
     private static final int MAX_OBJECTS = 10_000;
     private static final int MAX_DEPTH = 50;
-    /** The name prefixes of classes that count as immutable, even if their fields are not final. */
-    private static final List<String> IMMUTABLE = List.of(
-            "java.lang.invoke.", "java.lang.reflect.", "java.lang.Class", "java.lang.Module", "java.math.",
-            "java.net.URI", "java.nio.charset.", "java.text.DecimalFormatSymbols", "java.time.",
-            "java.util.Collections$Empty", "java.util.Locale", "java.util.regex.Pattern", "jdk.internal.misc.Unsafe",
-            "sun.misc.Unsafe", "sun.nio.cs.", "com.typesafe.config.", "scala.concurrent.duration.",
-            "scala.util.matching.", "dev.heddle.api.NodeSpec", "dev.heddle.harness.", "dev.heddle.invariants.");
-    /** Collections that assign their fields and arrays only while they are built. */
-    private static final List<String> COLLECTIONS =
-            List.of("java.util.ImmutableCollections$", "scala.collection.immutable.");
 
     /** The objects that were visited. A set would give them identity hashes. */
     private final List<Object> visited = new ArrayList<>();
@@ -38,8 +30,8 @@ final class Constants {
         Constants walk = new Constants();
         boolean immutable = walk.areImmutable(values, false);
         if (immutable) {
-            walk.visited.forEach(value ->
-                    IdentityHashes.assign(value, initialization.nextHash(StableText.of(value.getClass().getName()))));
+            walk.visited.forEach(value -> IdentityHashes.assign(value,
+                    initialization.nextHash(StableText.of(value.getClass().getName()))));
         }
         return immutable;
     }
@@ -53,7 +45,7 @@ final class Constants {
             return true;
         }
         Class<?> type = value.getClass();
-        if (startsWithAny(type, IMMUTABLE)) {
+        if (SpecialCase.IMMUTABLE.appliesTo(type.getName())) {
             return true;
         }
         visited.add(value);
@@ -64,7 +56,7 @@ final class Constants {
                 return Array.getLength(value) == 0
                         || inCollection && (!(value instanceof Object[] elements) || areImmutable(elements, true));
             }
-            return hasImmutableFields(value, startsWithAny(type, COLLECTIONS));
+            return hasImmutableFields(value, SpecialCase.IMMUTABLE_COLLECTION.appliesTo(type.getName()));
         } catch (NoClassDefFoundError unreadable) {
             return false;
         } finally {
@@ -92,9 +84,5 @@ final class Constants {
 
     private static boolean isLogger(Object value) {
         return Stream.of(value.getClass().getInterfaces()).anyMatch(type -> type.getName().equals("org.slf4j.Logger"));
-    }
-
-    private static boolean startsWithAny(Class<?> type, List<String> prefixes) {
-        return prefixes.stream().anyMatch(type.getName()::startsWith);
     }
 }

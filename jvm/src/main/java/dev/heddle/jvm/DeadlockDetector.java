@@ -1,10 +1,11 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.invariant.Deadlock;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.LogLine;
-import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.rewriting.Memory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -90,8 +91,8 @@ final class DeadlockDetector {
      */
     private List<SimulatedThread> stuck(Pool pool) {
         List<SimulatedThread> threads = waitingForever(thread -> thread.pool == pool && !thread.replaced);
-        boolean stuck = threads.size() >= pool.kind().size() && pool.waiting().stream().anyMatch(job ->
-                threads.stream().anyMatch(thread -> thread.handled != null && job.next().isCausedBy(thread.handled)));
+        boolean stuck = threads.size() >= pool.kind().size() && pool.waiting().stream().anyMatch(job -> threads.stream()
+                .anyMatch(thread -> thread.handled != null && job.next().isCausedBy(thread.handled)));
         return stuck ? threads : List.of();
     }
 
@@ -137,7 +138,7 @@ final class DeadlockDetector {
     private void report(List<SimulatedThread> threads, String kind, String description) {
         for (SimulatedThread thread : threads) {
             List<String> frames = Frames.ofApplication(thread.carrier.thread);
-            jvm.port.log().add(thread.owner(), LogLine.STACK, String.join(LogLine.CALLED_BY, frames));
+            jvm.port.log().addFrom(thread.owner(), LogLine.STACK, String.join(LogLine.CALLED_BY, frames));
         }
         List<String> nodes = threads.stream().map(thread -> thread.process.node().name()).toList();
         jvm.port.deadlocked(new Deadlock(nodes, kind, description));

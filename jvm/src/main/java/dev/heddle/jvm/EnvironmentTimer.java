@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Timer;
 
 /** A timer of the environment in which a node runs, not of the node's own code. */
 public final class EnvironmentTimer extends Timer {

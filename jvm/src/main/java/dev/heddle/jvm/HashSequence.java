@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.random.Mix64;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,11 +10,6 @@ import java.util.Map;
  * not depend on the objects that the JDK hashes during its lazy initialization.
  */
 final class HashSequence {
-    /**
-     * Guice names classes by the hashes of these objects. Their hashes ignore the seed, because new classes in each
-     * execution would fill the memory.
-     */
-    private static final String GENERATORS = "com.google.inject.internal.aop.";
 
     private final Map<String, int[]> counts = new HashMap<>();
 
@@ -27,7 +23,7 @@ final class HashSequence {
             count = new int[1];
             counts.put(className, count);
         }
-        boolean seeded = count[0] > 0 && !className.startsWith(GENERATORS);
+        boolean seeded = count[0] > 0 && !SpecialCase.HASHED_WITHOUT_SEED.appliesTo(className);
         return Mix64.mix((seeded ? seed : 0) + className.hashCode(), count[0]++);
     }
 }

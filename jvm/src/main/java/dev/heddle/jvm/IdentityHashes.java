@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Memory;
 import java.util.HashSet;
 
 /**
@@ -106,7 +107,7 @@ public final class IdentityHashes {
     }
 
     /** Returns the identity hash of an object, or 0 if it has none yet. */
-    static int existing(Object object) {
+    public static int existing(Object object) {
         return lacksHash(object) ? 0 : System.identityHashCode(object);
     }
 

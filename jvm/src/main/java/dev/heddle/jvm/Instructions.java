@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
-import dev.heddle.harness.world.ExecutionThreads;
+import dev.heddle.harness.thread.ExecutionThreads;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.delivery.Pending;
 
 /** Work that waits for a thread of a {@link Pool}: a task, or a mailbox. */
 public abstract class Job {

@@ -1,7 +1,9 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Task;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.world.Port;
 
 /** A task that only names a step. The code of the step is passed to {@link Port#ready}. */
 public class NamedTask extends Task {

@@ -1,8 +1,8 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Task;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Task;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -37,7 +37,7 @@ public final class Pool implements Executor {
     /** The step of a task that was submitted to a pool. */
     static final class Submitted extends NamedTask {
         Submitted(Endpoint owner, boolean internal) {
-            super(owner, "Future", internal);
+            super(owner, Task.FUTURE, internal);
         }
     }
 

@@ -79,7 +79,7 @@ public final class PoolCalls {
 
     private static ScheduledThreadPoolExecutor delayer() {
         if (!ThreadCalls.runsNode()) {
-            throw OutsideCalls.refusal("delayed a task", "delay it in a node, which has its own threads");
+            throw Carrier.refusal("delayed a task", "delay it in a node, which has its own threads");
         }
         return SimulatedProcess.current().singleton("delayer", () -> {
             ScheduledThreadPoolExecutor delayer =

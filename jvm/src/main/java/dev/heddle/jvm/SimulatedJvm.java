@@ -1,15 +1,19 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.log.PrintedText;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.world.ExecutionThreads;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.Node;
+import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.harness.world.Port;
-import dev.heddle.harness.world.PrintedText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.jvm.rewriting.JdkRewriter;
+import dev.heddle.jvm.rewriting.Memory;
+import java.lang.invoke.MethodHandles;
 import java.sql.Driver;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,7 +25,7 @@ import java.util.function.Supplier;
 /** The processes and threads of one world. Only one of their threads runs at any time. */
 public final class SimulatedJvm {
     /** The number of processors that each process sees, on every machine. */
-    static final int PROCESSORS = 4;
+    public static final int PROCESSORS = 4;
 
     final World world;
     final Port port;
@@ -35,10 +39,11 @@ public final class SimulatedJvm {
     SimulatedProcess observed;
     /** The number of threads that are preempted now. */
     int preempted;
-    /** The prefix of the names of the classes whose static fields all processes share, or null. */
-    private String sharedClasses;
+    private boolean sharesDatabase;
+    private Object attachment;
 
     private final List<SimulatedProcess> processes = new ArrayList<>();
+    private final SimulatedProcess[] latest;
     private final SimulatedProcess background;
     private final TcpNetwork tcp;
     private final Deque<Runnable> backlog = new ArrayDeque<>();
@@ -50,16 +55,17 @@ public final class SimulatedJvm {
      * @param statics the static state until {@link #reset} is called
      */
     public SimulatedJvm(World world, ClassLoader loader, StaticState statics) {
-        Agent.install();
+        JdkRewriter.requireInstalled();
         this.world = world;
         this.loader = loader;
         port = world.port();
+        latest = new SimulatedProcess[world.size()];
         tcp = new TcpNetwork(port, world.nodes());
         accesses = new SharedAccesses(world.preemptions());
         background = new SimulatedProcess(this, null, statics);
         observed = background;
         PrintedText.capture();
-        port.log().source(() -> SimulatedThread.current() == null ? null : SimulatedThread.current().owner());
+        port.log().source(SimulatedThread::currentOwner);
     }
 
     /** Runs the code that defines a scenario. It sees the clock at the beginning of an execution. */
@@ -70,8 +76,16 @@ public final class SimulatedJvm {
 
     /** Runs code, such as a class loader's, as if the calling thread were in no simulation. */
     public static <T> T outside(Supplier<T> code) {
-        Carrier carrier = Agent.isInstalled() ? Carrier.current() : null;
+        Carrier carrier = JdkRewriter.isInstalled() ? Carrier.current() : null;
         return carrier == null ? code.get() : carrier.outside(code);
+    }
+
+    /** Runs code without a result {@link #outside} of any simulation. */
+    public static void runOutside(Runnable code) {
+        outside(() -> {
+            code.run();
+            return null;
+        });
     }
 
     /** Runs code of the application, such as {@code toString}, in a way that does not change the execution. */
@@ -93,9 +107,25 @@ public final class SimulatedJvm {
         return Instructions.BROKEN_LOADERS.contains(loader);
     }
 
+    /** Looks up the fields of the JDK that threads need. Throws an error whose cause names a missing field. */
+    public static void findFields() {
+        try {
+            for (Class<?> type : List.of(Carrier.class, DeadlockDetector.class, RealThread.class)) {
+                MethodHandles.lookup().ensureInitialized(type);
+            }
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Returns an object of a class without running a constructor. */
     public static Object allocate(Class<?> type) {
         return Memory.UNSAFE.allocateInstance(type);
+    }
+
+    /** Returns the loader of the class path under test. */
+    public ClassLoader loader() {
+        return loader;
     }
 
     public Port port() {
@@ -107,18 +137,16 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Lets all processes share the static fields of a library, such as an embedded database. The fields survive
+     * Lets all processes share the static fields of the {@link SpecialCase#EMBEDDED_DATABASE}. The fields survive
      * crashes, and are new in each execution. A JDBC driver is left out, because it registers with each process.
-     *
-     * @param prefix the beginning of the names of the library's classes
      */
-    public void shareStatics(String prefix) {
-        sharedClasses = prefix;
+    public void shareDatabase() {
+        sharesDatabase = true;
     }
 
     /** Returns the static state that holds the fields of a class for a process. */
     StaticState staticsOf(Class<?> type, SimulatedProcess process) {
-        boolean shared = sharedClasses != null && type.getName().startsWith(sharedClasses)
+        boolean shared = sharesDatabase && SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName())
                 && !Driver.class.isAssignableFrom(type);
         return (shared ? background : process).statics;
     }
@@ -127,6 +155,7 @@ public final class SimulatedJvm {
     public SimulatedProcess start(Node node, StaticState statics) {
         SimulatedProcess process = new SimulatedProcess(this, node, statics);
         processes.add(process);
+        latest[node.index()] = process;
         return process;
     }
 
@@ -226,7 +255,7 @@ public final class SimulatedJvm {
         runObserving(loop);
         // Only the first thread of an execution can pass an exception to the caller.
         if (!Thread.currentThread().getName().equals(ExecutionThreads.NAME)) {
-            Agent.requireAllRewritten();
+            JdkRewriter.requireInstalled();
         }
     }
 
@@ -269,5 +298,19 @@ public final class SimulatedJvm {
         accesses.reset(world.deviations().areEnabled());
         background.statics = statics;
         observed = background;
+    }
+
+    /** Returns the process of a node's latest start. */
+    public SimulatedProcess process(Node node) {
+        return latest[node.index()];
+    }
+
+    /** Returns the object that the system under test has attached, or null. */
+    public Object attachment() {
+        return attachment;
+    }
+
+    public void attach(Object value) {
+        attachment = value;
     }
 }

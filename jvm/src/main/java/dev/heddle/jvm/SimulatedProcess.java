@@ -1,9 +1,10 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.jvm.files.NodeFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,14 +31,14 @@ public final class SimulatedProcess {
     /** The threads that the application has started. */
     final List<SimulatedThread> started = new ArrayList<>();
     /** The channels through which the process has locked files. */
-    final List<Closeable> lockedFiles = new ArrayList<>();
+    private final List<Closeable> lockedFiles = new ArrayList<>();
     StaticState statics;
     /** Null unless the process {@linkplain #runsOnOwnMachine has its own machine}. */
-    NodeFiles files;
+    private NodeFiles files;
     /** The environment variables, or null if they are those of Heddle's own process. */
-    Map<String, String> environment;
+    private Map<String, String> environment;
     Thread.UncaughtExceptionHandler defaultHandler;
-    ExitHandler onExit;
+    private ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
     Consumer<Throwable> onCatch;
     Runnable onThreadEnd = () -> {};
@@ -111,8 +112,40 @@ public final class SimulatedProcess {
         environment = Collections.unmodifiableMap(all);
     }
 
-    boolean hasOwnMachine() {
+    public boolean hasOwnMachine() {
         return files != null;
+    }
+
+    /** Returns the files, or null if the process has no machine of its own. */
+    public NodeFiles files() {
+        return files;
+    }
+
+    /** Returns the environment variables, or null if the process has no machine of its own. */
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    public StaticState statics() {
+        return statics;
+    }
+
+    /** Closes a channel with locks when the process ends. */
+    public void closeAtEnd(Closeable lockedFile) {
+        lockedFiles.add(lockedFile);
+    }
+
+    /** Passes a request to end the JVM to the {@linkplain #onExit handler}. Returns false if there is none. */
+    public boolean exits(int status, boolean orderly) {
+        if (onExit != null) {
+            onExit.exits(status, orderly);
+        }
+        return onExit != null;
+    }
+
+    /** Returns true if other processes may still appear. A test has none, and goes on after a refusal. */
+    public boolean hasPeers() {
+        return hasOwnMachine() && onRefusal == null;
     }
 
     /**
@@ -125,8 +158,8 @@ public final class SimulatedProcess {
      */
     public void expectPeer(String action, BooleanSupplier appeared) {
         String remedy = "add the peer to the scenario, as a process or a service; see docs/applications.md";
-        if (!hasOwnMachine()) {
-            throw OutsideCalls.refusal(action, "put the connection behind an interface, and give the application an"
+        if (!hasPeers()) {
+            throw Carrier.refusal(action, "put the connection behind an interface, and give the application an"
                     + " implementation that answers from memory");
         } else if (expected.add(action)) {
             String line = node.name() + " " + action + Frames.caller();
@@ -220,7 +253,7 @@ public final class SimulatedProcess {
     }
 
     /** Returns the wall clock time, in nanoseconds since 1970-01-01T00:00:00Z. */
-    long wallNanos() {
+    public long wallNanos() {
         return node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos());
     }
 

@@ -1,16 +1,16 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Resumption;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.world.Deviations;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.Port;
-import dev.heddle.harness.world.Resumption;
-import dev.heddle.harness.world.Timer;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -29,7 +29,9 @@ public final class SimulatedThread {
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
     /** The state of a thread, including the reason why it waits. */
-    enum State { NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED }
+    enum State {
+        NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED
+    }
 
     final SimulatedProcess process;
     final Spinning spinning = new Spinning(this);
@@ -78,6 +80,12 @@ public final class SimulatedThread {
     public static SimulatedThread current() {
         Carrier carrier = Carrier.of(Thread.currentThread());
         return carrier == null ? null : carrier.running;
+    }
+
+    /** Returns the actor or thread on whose behalf the calling code runs, or null if it belongs to no node. */
+    public static Endpoint currentOwner() {
+        SimulatedThread thread = current();
+        return thread == null ? null : thread.owner;
     }
 
     /** Returns the simulated thread that occupies a real thread, or null. */
@@ -245,6 +253,11 @@ public final class SimulatedThread {
         suspend();
     }
 
+    /** Records that the thread reads a clock, which it may do to wait. */
+    public void readsClock() {
+        spinning.readsClock();
+    }
+
     /** Returns true if the thread waits without a timeout. */
     boolean waitsForever() {
         return timeout == null && (state == State.PARKED || state == State.WAITING || state == State.BLOCKED);
@@ -338,10 +351,7 @@ public final class SimulatedThread {
      */
     void abandon() {
         leaveSuspension();
-        SimulatedJvm.outside(() -> {
-            process.jvm.world.threads().visit(real);
-            return null;
-        });
+        SimulatedJvm.runOutside(() -> process.jvm.world.threads().visit(real));
     }
 
     private void leaveSuspension() {

@@ -54,7 +54,7 @@ public final class StaticState {
         return new StaticState(this, seed, byAllNodes);
     }
 
-    long seed() {
+    public long seed() {
         return seed.getAsLong();
     }
 
@@ -64,7 +64,7 @@ public final class StaticState {
     }
 
     /** Returns the next number of a counter, from 0. */
-    int next(String counter) {
+    public int next(String counter) {
         return counters.merge(counter, 1, Integer::sum) - 1;
     }
 
@@ -79,7 +79,7 @@ public final class StaticState {
     }
 
     /** Returns the replacement of a static field of the JDK, and creates it on first use. */
-    Object value(String name, Supplier<?> initial) {
+    public Object value(String name, Supplier<?> initial) {
         Object known = values.get(name);
         if (known == null) {
             known = initial.get();
@@ -89,7 +89,7 @@ public final class StaticState {
     }
 
     /** Returns the system properties. */
-    Properties properties(Properties real) {
+    public Properties properties(Properties real) {
         if (properties == null) {
             properties = (Properties) (defined == null ? real : defined.properties(real)).clone();
         }
@@ -97,17 +97,17 @@ public final class StaticState {
     }
 
     /** Replaces the system properties. Null stands for those with which the JVM has started. */
-    void replace(Properties others) {
+    public void replace(Properties others) {
         properties = others;
     }
 
     /** Returns a setting that was made in this JVM or while the scenario was defined, or null. */
-    Object setting(String name) {
+    public Object setting(String name) {
         Object own = values.get(name);
         return own != null || defined == null ? own : defined.setting(name);
     }
 
-    void set(String name, Object setting) {
+    public void set(String name, Object setting) {
         values.put(name, setting);
     }
 }

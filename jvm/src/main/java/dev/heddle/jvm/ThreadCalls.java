@@ -1,8 +1,8 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
-import dev.heddle.harness.world.ExecutionThreads;
-import dev.heddle.harness.world.HookError;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.util.Objects;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -22,13 +22,13 @@ public final class ThreadCalls {
         } else if (SimulatedThread.on(thread) != null) {
             throw new IllegalThreadStateException();
         } else if (carrier.running == null && carrier.initialization == null) {
-            throw OutsideCalls.refusal("started a thread", "start it in a node, which has its own threads");
+            throw Carrier.refusal("started a thread", "start it in a node, which has its own threads");
         } else if (carrier.running == null) {
             // Each process that uses the class initializes it again, and starts a thread of its own.
             carrier.dependsOnProcess();
             RealThread.neverStarts(thread);
         } else if (carrier.running.process.node() == null) {
-            throw OutsideCalls.refusal("started a thread for all nodes", "start it in an actor, or use a cluster");
+            throw Carrier.refusal("started a thread for all nodes", "start it in an actor, or use a cluster");
         } else if (!carrier.running.process.isAlive()) {
             throw new PowerLoss();
         } else {
@@ -104,7 +104,7 @@ public final class ThreadCalls {
             thread.interrupted = true;
             switch (thread.state) {
                 case PARKED, SLEEPING, WAITING -> thread.wake();
-                default -> { }
+                default -> {}
             }
         }
     }

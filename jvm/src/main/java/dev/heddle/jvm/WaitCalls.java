@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Memory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** The simulated threads that wait for a socket or a selector. */
-final class WaitingThreads implements WaitQueue {
+public final class WaitingThreads implements WaitQueue {
 
     private final List<SimulatedThread> threads = new ArrayList<>();
 

@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.delivery.Timer;
 
 /** The timer that ends a wait. */
 final class WakeUp extends Timer {

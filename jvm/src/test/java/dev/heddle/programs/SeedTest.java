@@ -32,7 +32,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Everything that differs between two runs of a real JVM follows from the seed. */
 @ExtendWith(Rewritten.class)
 class SeedTest {
-    private enum Color { RED, GREEN, BLUE }
+    private enum Color {
+        RED, GREEN, BLUE
+    }
 
     private record Pair(Object first, Color second) {}
 

@@ -123,8 +123,8 @@ class StaticStateTest {
 
     @Test
     void aHandleSeesAnInitializedField() {
-        assertEquals("0.5", inEachProcess(() ->
-                note(MethodHandles.lookup().findStaticVarHandle(Counter.class, "sum", double.class).get())));
+        assertEquals("0.5", inEachProcess(
+                () -> note(MethodHandles.lookup().findStaticVarHandle(Counter.class, "sum", double.class).get())));
     }
 
     @Test
@@ -148,8 +148,8 @@ class StaticStateTest {
 
     @Test
     void eachProcessHasItsOwnStaticPool() {
-        assertEquals("pool-1-thread-1", inEachProcess(() ->
-                note(Shared.POOL.submit(() -> Thread.currentThread().getName()).get())));
+        assertEquals("pool-1-thread-1",
+                inEachProcess(() -> note(Shared.POOL.submit(() -> Thread.currentThread().getName()).get())));
     }
 
     @Test

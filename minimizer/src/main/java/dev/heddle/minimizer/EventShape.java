@@ -1,12 +1,12 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
-import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Handover;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -58,13 +58,13 @@ public final class EventShape {
     }
 
     /**
-     * Returns the faults of these kinds that can be inserted into an execution: single events, and pairs of a fault and
+     * Returns the faults of these moves that can be inserted into an execution: single events, and pairs of a fault and
      * the event that ends it.
      */
-    public static List<List<Event>> insertions(List<String> nodes, Set<FaultKind> kinds) {
+    public static List<List<Event>> insertions(List<String> nodes, Set<Move> moves) {
         List<Event> single = Faults.ALL.stream()
-                .filter(kinds::contains)
                 .flatMap(kind -> kind.moves().stream())
+                .filter(moves::contains)
                 .flatMap(move -> move.insertions(nodes).stream())
                 .toList();
         List<List<Event>> insertions = new ArrayList<>();

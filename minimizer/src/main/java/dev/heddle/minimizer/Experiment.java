@@ -1,7 +1,7 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.world.UncontrolledException;
 import java.util.List;
 
 /** Replays candidates. Only the thread that created an experiment uses it. */

@@ -1,10 +1,10 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Minimized.Ending;
 import java.util.ArrayList;
 import java.util.Comparator;

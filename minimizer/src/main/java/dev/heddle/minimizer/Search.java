@@ -1,8 +1,8 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.world.UncontrolledException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Handover;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

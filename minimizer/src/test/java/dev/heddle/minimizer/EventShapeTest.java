@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.fault.Reset;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
@@ -40,11 +39,12 @@ class EventShapeTest {
         assertEquals(
                 Set.of(List.of(event("reset n1 -> n2")), List.of(event("reset n2 -> n1")), List.of(event("crash n1")),
                         List.of(event("crash n2"))),
-                Set.copyOf(EventShape.insertions(List.of("n1", "n2"), Set.of(Reset.KIND, Crash.KIND))));
+                Set.copyOf(EventShape.insertions(List.of("n1", "n2"),
+                        Faults.moves(Set.of(Reset.KIND, Crash.KIND), Map.of("recover", 0.0)))));
         assertEquals(
                 Set.of(List.of(event("crash n1")), List.of(event("recover n1")),
                         List.of(event("crash n1"), event("recover n1"))),
-                Set.copyOf(EventShape.insertions(List.of("n1"), Set.of(Crash.KIND, Recover.KIND))));
+                Set.copyOf(EventShape.insertions(List.of("n1"), Faults.moves(Set.of(Crash.KIND), Map.of()))));
         assertEquals(List.of(), EventShape.insertions(List.of("n1"), Set.of()));
     }
 

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.UncontrolledBehavior;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Minimized.Ending;
 import dev.heddle.minimizer.pass.Passes;
 import java.util.List;
@@ -113,8 +113,8 @@ class MinimizerTest {
 
     private static Minimized afresh(BiFunction<Header, Long, List<Event>> own, boolean asked, int jobs) {
         return new Minimizer(
-                        () -> new Fake(PAIR_OR_OTHER, own), Passes.all(Set.of()),
-                        new MinimizerOptions(jobs, 800, asked, false, LONG), MinimizerListener.NONE)
+                () -> new Fake(PAIR_OR_OTHER, own), Passes.all(Set.of()),
+                new MinimizerOptions(jobs, 800, asked, false, LONG), MinimizerListener.NONE)
                 .run(first(100));
     }
 
@@ -164,11 +164,11 @@ class MinimizerTest {
     @Test
     void otherViolationsOfRandomExecutionsAreKept() {
         Minimized result = new Minimizer(
-                        () -> new Fake(
-                                e -> Fake.numbers(e).contains(600) ? OTHER : PAIR_OR_OTHER.apply(e),
-                                (header, number) -> Fake.commands(600).events()),
-                        Passes.all(Set.of()), new MinimizerOptions(1, 800, LONG).lookingAfresh(),
-                        MinimizerListener.NONE)
+                () -> new Fake(
+                        e -> Fake.numbers(e).contains(600) ? OTHER : PAIR_OR_OTHER.apply(e),
+                        (header, number) -> Fake.commands(600).events()),
+                Passes.all(Set.of()), new MinimizerOptions(1, 800, LONG).lookingAfresh(),
+                MinimizerListener.NONE)
                 .run(first(100));
 
         assertEquals(List.of(3, 70), Fake.numbers(result.execution().events()));
@@ -197,7 +197,7 @@ class MinimizerTest {
         UnreliableException e = assertThrows(
                 UnreliableException.class,
                 () -> minimizer(
-                                events -> new Violation("wanted", List.of(), "run " + runs.getAndIncrement(), ""), 1)
+                        events -> new Violation("wanted", List.of(), "run " + runs.getAndIncrement(), ""), 1)
                         .run(first(3)));
         assertTrue(e.getMessage().contains("differently"), e.getMessage());
     }
@@ -234,8 +234,8 @@ class MinimizerTest {
     @Test
     void eventKeptToShortenTheAftermathPreventsOneMinimality() {
         Minimized result = new Minimizer(
-                        () -> new Busy(new Fake(when(n -> n.contains(3)))), Passes.all(Set.of()),
-                        new MinimizerOptions(1, 800, LONG), MinimizerListener.NONE)
+                () -> new Busy(new Fake(when(n -> n.contains(3)))), Passes.all(Set.of()),
+                new MinimizerOptions(1, 800, LONG), MinimizerListener.NONE)
                 .run(first(10));
 
         assertEquals(List.of(3, 7), Fake.numbers(result.execution().events()));
@@ -310,8 +310,8 @@ class MinimizerTest {
     @Test
     void returnsTheInputWithoutATimeBudget() {
         Minimized result = new Minimizer(
-                        () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, 1),
-                        MinimizerListener.NONE)
+                () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, 1),
+                MinimizerListener.NONE)
                 .run(first(100));
 
         assertEquals(Ending.TIME, result.ending());
@@ -328,8 +328,8 @@ class MinimizerTest {
             return Fake.numbers(events).containsAll(needed) ? WANTED : null;
         };
         Function<Long, Minimized> within = time -> new Minimizer(
-                        () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 20_000, time),
-                        MinimizerListener.NONE, clock::get)
+                () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 20_000, time),
+                MinimizerListener.NONE, clock::get)
                 .run(first(140));
         assertEquals(Ending.DONE, within.apply(LONG).ending());
 
@@ -351,8 +351,8 @@ class MinimizerTest {
             };
 
             Minimized result = new Minimizer(
-                            () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 800, limitNanos),
-                            MinimizerListener.NONE, clock::get)
+                    () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 800, limitNanos),
+                    MinimizerListener.NONE, clock::get)
                     .run(first(500));
 
             assertEquals(Ending.TIME, result.ending());
@@ -365,8 +365,8 @@ class MinimizerTest {
     void listenerReceivesTheBestResultSoFar() {
         Execution[] last = new Execution[1];
         Minimized result = new Minimizer(
-                        () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, LONG),
-                        (doing, best, replays) -> last[0] = best)
+                () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, LONG),
+                (doing, best, replays) -> last[0] = best)
                 .run(first(100));
 
         assertEquals(result.execution(), last[0]);

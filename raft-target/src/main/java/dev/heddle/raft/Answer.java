@@ -12,10 +12,8 @@ public sealed interface Answer {
     }
 
     /** The membership change was appended at this index of the log (§6). */
-    record Appended(long index) implements Answer {
-    }
+    record Appended(long index) implements Answer {}
 
     /** The leader refuses the request; nothing was changed. */
-    record Refused(String reason) implements Answer {
-    }
+    record Refused(String reason) implements Answer {}
 }

@@ -28,8 +28,7 @@ final class AppliedState {
     }
 
     /** @param lastUse the index of the last log entry that belongs to the session */
-    private record Session(long lastSequence, String lastResult, long lastUse) {
-    }
+    private record Session(long lastSequence, String lastResult, long lastUse) {}
 
     /** Marks a snapshot whose sessions include the index of their last use. */
     private static final String WITH_USES = " with uses";

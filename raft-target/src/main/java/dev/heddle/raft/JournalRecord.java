@@ -1,5 +1,4 @@
 package dev.heddle.raft;
 
 /** A write to a server's durable state. Recovery replays these records in order. */
-public sealed interface JournalRecord permits TermAndVote, Appended, Truncated, SnapshotTaken {
-}
+public sealed interface JournalRecord permits TermAndVote, Appended, Truncated, SnapshotTaken {}

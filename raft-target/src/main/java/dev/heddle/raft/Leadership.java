@@ -25,8 +25,7 @@ record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean ti
      * @param round the heartbeat round that must confirm the read, 0 while the read waits for a committed entry of the
      *     leader's term
      */
-    record Read(long ticket, long round) {
-    }
+    record Read(long ticket, long round) {}
 
     /** Returns the heartbeat round to include in AppendEntries, or 0 if no read or lease needs confirmation. */
     long tag(boolean leases) {

@@ -242,7 +242,11 @@ public final class Log {
     @Override
     public boolean equals(Object other) {
         return this == other || other instanceof Log that && length == that.length
-                && Objects.equals(snapshot, that.snapshot) && commonPrefix(that) == lastIndex();
+                && Objects.equals(snapshot, that.snapshot) && isPrefixOf(that);
+    }
+
+    private boolean isPrefixOf(Log other) {
+        return commonPrefix(other) == lastIndex();
     }
 
     @Override

@@ -11,7 +11,9 @@ import java.util.List;
 final class Outbox implements Effects {
 
     /** A step's change to a timer. */
-    enum Change { NONE, ARM, CANCEL }
+    enum Change {
+        NONE, ARM, CANCEL
+    }
 
     private final Change[] timers = new Change[RaftTimer.values().length];
     private final List<String> peers = new ArrayList<>();
@@ -20,8 +22,7 @@ final class Outbox implements Effects {
     private boolean timersChanged;
 
     /** The answer to the request with this ticket. */
-    record Ticketed(long ticket, Answer answer) {
-    }
+    record Ticketed(long ticket, Answer answer) {}
 
     Outbox() {
         Arrays.fill(timers, Change.NONE);

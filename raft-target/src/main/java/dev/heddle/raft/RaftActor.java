@@ -202,7 +202,7 @@ public final class RaftActor extends AbstractActorWithTimers {
 
     private void set(RaftTimer timer, Outbox.Change change) {
         switch (change) {
-            case NONE -> { }
+            case NONE -> {}
             case CANCEL -> getTimers().cancel(timer);
             case ARM -> {
                 switch (timer) {

@@ -242,9 +242,9 @@ final class Replication {
         long[] matchIndexes = leader.progress().matchIndexes(cluster.selfPosition(), leader.log().lastIndex());
         long index = voters(leader).reached(matchIndexes, rules);
         return index > leader.commitIndex()
-                        && rules.commitsByCounting(leader.log().termAt(index), leader.currentTerm())
-                ? committed(leader.withCommitIndex(index), nowNanos, effects)
-                : leader;
+                && rules.commitsByCounting(leader.log().termAt(index), leader.currentTerm())
+                        ? committed(leader.withCommitIndex(index), nowNanos, effects)
+                        : leader;
     }
 
     /**

@@ -376,8 +376,7 @@ public class Rules {
         }
 
         @Override
-        public void sync() {
-        }
+        public void sync() {}
 
         @Override
         public Recovered recover() {

@@ -12,8 +12,7 @@ final class ServerPositions {
     private final Voters initialVoters;
     private Known known;
 
-    private record Known(Membership membership, Voters voters) {
-    }
+    private record Known(Membership membership, Voters voters) {}
 
     ServerPositions(RaftSetup setup) {
         this.servers = setup.servers().toArray(new String[0]);

@@ -9,8 +9,7 @@ import java.util.List;
  */
 final class SnapshotText {
 
-    private SnapshotText() {
-    }
+    private SnapshotText() {}
 
     static void add(StringBuilder text, String item) {
         for (int i = 0; i < item.length(); i++) {

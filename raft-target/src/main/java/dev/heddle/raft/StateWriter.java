@@ -5,8 +5,7 @@ import java.util.Objects;
 /** Writes the changes of a step to stable storage. */
 public final class StateWriter {
 
-    private StateWriter() {
-    }
+    private StateWriter() {}
 
     /**
      * Writes the changes to term, vote and log, with term and vote in one record, and syncs if there were any

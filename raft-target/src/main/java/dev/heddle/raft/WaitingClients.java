@@ -11,12 +11,10 @@ import java.util.Map;
 final class WaitingClients {
 
     /** A client whose entry has been appended. A membership change is complete when a later entry is applied. */
-    private record Waiting(long index, long term, boolean change, ActorRef client) {
-    }
+    private record Waiting(long index, long term, boolean change, ActorRef client) {}
 
     /** A client that waits for a read or, if {@code read} is null, for a membership change to be appended. */
-    private record Request(ClientRead read, ActorRef client) {
-    }
+    private record Request(ClientRead read, ActorRef client) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
     private final Map<Long, Request> requests = new HashMap<>();
@@ -61,7 +59,7 @@ final class WaitingClients {
      * @param results the results of the commands applied in this step, in log order, ending at {@code lastApplied}
      */
     void answerApplied(RaftState state, AppliedState.Result[] results, ActorRef self) {
-        for (Iterator<Waiting> left = waiting.iterator(); left.hasNext(); ) {
+        for (Iterator<Waiting> left = waiting.iterator(); left.hasNext();) {
             Waiting next = left.next();
             if (next.index > state.lastApplied()) {
                 continue;
@@ -106,7 +104,8 @@ final class WaitingClients {
         request.client.tell(
                 ticketed.answer() instanceof Answer.Refused refused ? new ClientReply.Refused(refused.reason())
                         : ticketed.answer() == Answer.Plain.READ_NOW
-                        ? new ClientReply.Result(applied.query(request.read.query()))
-                        : new ClientReply.NotLeader(state.leaderHint()), self);
+                                ? new ClientReply.Result(applied.query(request.read.query()))
+                                : new ClientReply.NotLeader(state.leaderHint()),
+                self);
     }
 }

@@ -108,16 +108,13 @@ class BugTest {
         }
 
         @Override
-        public void arm(RaftTimer timer) {
-        }
+        public void arm(RaftTimer timer) {}
 
         @Override
-        public void cancel(RaftTimer timer) {
-        }
+        public void cancel(RaftTimer timer) {}
 
         @Override
-        public void answer(long ticket, Answer answer) {
-        }
+        public void answer(long ticket, Answer answer) {}
     }
 
     @Test

@@ -62,8 +62,8 @@ class Figure2TrafficTest {
                 node.finish(node.raft.expired(node.state, timer, 0, node));
             }
         } else {
-            node.inbox.stream().filter(link -> !link.isEmpty()).findFirst().ifPresent(link ->
-                    node.finish(node.raft.receive(node.state, link.remove(), 0, node)));
+            node.inbox.stream().filter(link -> !link.isEmpty()).findFirst()
+                    .ifPresent(link -> node.finish(node.raft.receive(node.state, link.remove(), 0, node)));
         }
     }
 

@@ -161,8 +161,7 @@ class RaftActorTest {
         }
 
         @Override
-        public void sync() {
-        }
+        public void sync() {}
 
         @Override
         public Recovered recover() {

@@ -15,8 +15,7 @@ import java.util.Set;
  */
 final class SafetyChecks {
 
-    private record Committed(Entry entry, long inTerm) {
-    }
+    private record Committed(Entry entry, long inTerm) {}
 
     private final List<SimulatedServer> servers;
     private final Map<Long, String> leaders = new HashMap<>();

@@ -28,8 +28,7 @@ import java.util.TreeSet;
  */
 final class Script {
 
-    private record Sent(String from, String to, RaftMessage message) {
-    }
+    private record Sent(String from, String to, RaftMessage message) {}
 
     private final Map<String, Node> nodes = new TreeMap<>();
     private final Queue<Sent> network = new ArrayDeque<>();
@@ -171,12 +170,10 @@ final class Script {
         }
 
         @Override
-        public void arm(RaftTimer timer) {
-        }
+        public void arm(RaftTimer timer) {}
 
         @Override
-        public void cancel(RaftTimer timer) {
-        }
+        public void cancel(RaftTimer timer) {}
 
         @Override
         public void answer(long ticket, Answer answer) {

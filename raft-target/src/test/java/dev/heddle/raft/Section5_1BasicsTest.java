@@ -108,7 +108,7 @@ class Section5_1BasicsTest {
                 new RequestVote(1, "n1", 0, 0).toString());
         assertEquals("VoteReply{term=1 voter=n2 granted=true}", new VoteReply(1, "n2", true).toString());
         assertEquals("AppendEntries{term=2 leader=n1 prevLogIndex=0 prevLogTerm=0"
-                        + " entries=[1:append w7, 2:append w8] leaderCommit=0}",
+                + " entries=[1:append w7, 2:append w8] leaderCommit=0}",
                 new AppendEntries(2, "n1", 0, 0, Entries.of(entry(1, "w7"), entry(2, "w8")), 0).toString());
         assertEquals("AppendEntriesReply{term=1 follower=n2 success=true matchIndex=3}",
                 new AppendEntriesReply(1, "n2", true, 3).toString());

@@ -40,8 +40,7 @@ final class SimulatedServer implements Effects {
     private final List<RaftMessage> messages = new ArrayList<>();
 
     /** An applied entry or, if {@code entry} is null, a restored snapshot. */
-    record Applied(long index, Entry entry, String result, Snapshot snapshot) {
-    }
+    record Applied(long index, Entry entry, String result, Snapshot snapshot) {}
 
     SimulatedServer(int position, World world, Rules rules, Random random, Surroundings surroundings) {
         this.position = position;

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Mutation tests that verify that each check of the simulation detects a faulty rule. */
+@Tag("long")
 class SimulationMutationTest {
 
     private static final int STEPS = 1000;
@@ -130,8 +132,7 @@ class SimulationMutationTest {
         }
 
         @Override
-        public void sync() {
-        }
+        public void sync() {}
 
         @Override
         public Recovered recover() {

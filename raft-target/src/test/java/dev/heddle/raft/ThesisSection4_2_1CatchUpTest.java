@@ -19,13 +19,13 @@ class ThesisSection4_2_1CatchUpTest {
     }
 
     private static final String N4_IS_NOT_THERE = """
-                elect n1
-                n1: append a
-                quietly
-                down n4
-                n1: change n1 n2 n3 n4 n5
-                quietly
-                """;
+            elect n1
+            n1: append a
+            quietly
+            down n4
+            n1: change n1 n2 n3 n4 n5
+            quietly
+            """;
 
     @Test
     void aNewServerCatchesUpBeforeItBecomesAMember() {

@@ -1,5 +1,10 @@
 package dev.heddle.report;
 
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecord;
@@ -9,11 +14,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.explanation.Outline;
 import java.util.ArrayList;
@@ -156,8 +156,8 @@ public final class SpaceTime {
     /** Returns the lanes: clients first, then the nodes. */
     public List<Lane> lanes() {
         return Stream.concat(
-                        clients.stream().map(name -> new Lane(name, true)),
-                        execution.nodes().stream().map(name -> new Lane(name, false)))
+                clients.stream().map(name -> new Lane(name, true)),
+                execution.nodes().stream().map(name -> new Lane(name, false)))
                 .toList();
     }
 

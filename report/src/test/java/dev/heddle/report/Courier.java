@@ -1,5 +1,10 @@
 package dev.heddle.report;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
@@ -13,12 +18,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Response;
 import dev.heddle.harness.world.TargetSystem;
-import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.BiConsumer;

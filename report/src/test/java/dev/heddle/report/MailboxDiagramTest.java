@@ -3,6 +3,7 @@ package dev.heddle.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.NodeChange;
@@ -11,7 +12,6 @@ import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.Handover;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.export.Mermaid;
 import java.util.List;

@@ -108,7 +108,7 @@ public final class Choices {
                 chosen.addAll(target.faults());
                 continue;
             }
-            FaultKind kind = Faults.ALL.get(known.indexOf(Nearest.checked("fault", name, known)));
+            FaultKind kind = Faults.ofMove(name).orElseGet(() -> Faults.named(Nearest.checked("fault", name, known)));
             if (!kind.existsOn(network)) {
                 throw new UsageException("the fault '" + name + "' does not exist on a " + network.id()
                         + " network (known: "

@@ -1,13 +1,14 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.Campaign;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         MinimizerOptions limits =
                 new MinimizerOptions(options.jobs(), MinimizerOptions.DEFAULT_REPLAYS, plan.minimizeNanos());
         Minimization minimization = new Minimization(context, target, files, new Minimization.Terms(
-                options.settings().faults(),
+                Faults.moves(options.settings().faults(), options.settings().weights()),
                 FreshExecutions.of(options.strategy(), options.settings(), options.run().limits()),
                 limits.lookingAfresh(), plan.distribution()));
         List<SavedFind> minimized = new ArrayList<>(finds);

@@ -1,15 +1,15 @@
 package dev.heddle.runner;
 
-import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Minimized;
@@ -39,7 +39,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * @param distribution the processes that minimize the same schedule
      */
     public record Terms(
-            Set<FaultKind> faults, FreshExecutions fresh, MinimizerOptions options, Distribution distribution) {}
+            Set<Move> faults, FreshExecutions fresh, MinimizerOptions options, Distribution distribution) {}
 
     private static final long SAVE_EVERY_NANOS = 1_000_000_000L;
 
@@ -98,7 +98,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         }
         RunContext.Verified verified =
                 context.verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule", files,
-                target);
+                        target);
         return new MinimizedFind(minimized, verified.file(), trace, others, verified.result(), null);
     }
 

@@ -1,10 +1,10 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.explanation.Explanation;
 import dev.heddle.minimizer.explanation.FirstDifference;
 import dev.heddle.minimizer.explanation.Odds;
@@ -58,8 +58,8 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
             throw new UsageException("--reruns needs a schedule in simulated time that shows a violation");
         }
         List<Integer> steps = Stream.concat(Stream.of(1), execution.account().stream()
-                        .filter(line -> line.matches("\\d+\\. .*"))
-                        .map(line -> Integer.valueOf(line.substring(0, line.indexOf('.')))))
+                .filter(line -> line.matches("\\d+\\. .*"))
+                .map(line -> Integer.valueOf(line.substring(0, line.indexOf('.')))))
                 .filter(step -> step < result.record().steps().size()).distinct().toList();
         Target target = resolved.ofSize(schedule.header().nodes());
         try (Replayer replayer = new Replayer(target, target.invariants(resolved.invariants()), schedule.header())) {

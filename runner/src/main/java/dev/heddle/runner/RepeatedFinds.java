@@ -1,9 +1,9 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Find;
-import dev.heddle.harness.world.UncontrolledBehavior;
-import dev.heddle.harness.world.UncontrolledException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Queue;

@@ -1,5 +1,7 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.run.ExecutionRecord;
@@ -10,8 +12,6 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
@@ -11,7 +12,6 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.HookError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

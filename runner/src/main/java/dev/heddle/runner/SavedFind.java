@@ -1,10 +1,10 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 

@@ -3,7 +3,8 @@ package dev.heddle.runner;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
-import java.lang.reflect.InvocationTargetException;
+import dev.heddle.system.Plugin;
+import dev.heddle.system.ScenarioTargets;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** The source of a user's scenario. Each factory has its own class loader. */
 public final class ScenarioSource implements TargetSource {
     /** The class that creates a factory for a scenario, loaded by the same class loader as the scenario. */
-    private static final String SCENARIO_TARGETS = "dev.heddle.akka.ScenarioTargets";
 
     private final String scenario;
     private final List<Path> classPath;
@@ -76,17 +76,9 @@ public final class ScenarioSource implements TargetSource {
         String[] parts = scenario.split("#", 2);
         String method = parts.length == 1 ? "" : parts[1];
         try {
-            return (TargetFactory) targetPath.load(SCENARIO_TARGETS).getConstructor(Class.class, String.class)
-                    .newInstance(targetPath.load(parts[0]), method);
-        } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof IllegalArgumentException refused) {
-                throw new UsageException(refused.getMessage(), refused);
-            } else if (e.getCause() instanceof LinkageError unlinked) {
-                throw unlinked;
-            }
-            throw new IllegalStateException(e.getCause());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+            return new ScenarioTargets(targetPath.load(parts[0]), method, Plugin.of(targetPath));
+        } catch (IllegalArgumentException refused) {
+            throw new UsageException(refused.getMessage(), refused);
         }
     }
 

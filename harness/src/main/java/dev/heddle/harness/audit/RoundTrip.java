@@ -1,5 +1,7 @@
 package dev.heddle.harness.audit;
 
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
@@ -17,8 +19,6 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.StrategyFactory;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Preempt;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;

@@ -37,15 +37,14 @@ final class Counts {
     }
 
     void addAll(Counts others) {
-        others.counts.forEach((one, own) ->
-                own.forEach((other, count) -> add(one, other, count.number, count.first)));
+        others.counts.forEach((one, own) -> own.forEach((other, count) -> add(one, other, count.number, count.first)));
     }
 
     /** Returns one row per key, sorted: the group, both parts of the key, the count, and the first execution. */
     List<List<String>> rows(String group) {
         List<List<String>> rows = new ArrayList<>();
-        new TreeMap<>(counts).forEach((one, own) -> new TreeMap<>(own).forEach((other, count) ->
-                rows.add(List.of(group, one, other, Long.toString(count.number), Long.toString(count.first)))));
+        new TreeMap<>(counts).forEach((one, own) -> new TreeMap<>(own).forEach((other, count) -> rows
+                .add(List.of(group, one, other, Long.toString(count.number), Long.toString(count.first)))));
         return rows;
     }
 

@@ -1,11 +1,11 @@
 package dev.heddle.harness.coverage;
 
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +54,7 @@ public final class Coverage {
             events.add(kind, "", execution);
         }
         if (acted >= 0) {
-            NodeView view = world.view(acted);
+            NodeView view = world.cluster().view(acted);
             String after = view == null ? null : view.mode();
             if (before != null && after != null && !after.equals(before)) {
                 transitions.add(before + " -> " + after, kind, execution);

@@ -1,8 +1,8 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
@@ -32,6 +32,6 @@ public record Boot(String node) implements NodeAction, Event.Delivery {
 
     @Override
     public void applyTo(World world, Node own) {
-        world.start(own);
+        world.operator().start(own);
     }
 }

@@ -1,9 +1,9 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Escapes;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.ExternalAction;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -39,7 +39,7 @@ public record Command(String client, String node, String text) implements Extern
     @Override
     public boolean possible(World world) {
         Node receiver = world.node(node);
-        return receiver != null && world.client(client).node() == null && world.accepts(receiver, text);
+        return receiver != null && world.client(client).node() == null && world.operator().accepts(receiver, text);
     }
 
     @Override
@@ -49,6 +49,6 @@ public record Command(String client, String node, String text) implements Extern
 
     @Override
     public void applyTo(World world) {
-        world.command(world.client(client), world.node(node), text);
+        world.operator().command(world.client(client), world.node(node), text);
     }
 }

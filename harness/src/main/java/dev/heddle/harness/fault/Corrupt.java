@@ -1,16 +1,16 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Message;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Corruption of a pending message, which is replaced by a variant. Variants are numbered from 1. */
-public record Corrupt(Envelope message, int variant) implements MessageFault {
+record Corrupt(Envelope message, int variant) implements MessageFault {
     private static final String VARIANT = " variant ";
     private static final Move MOVE = new AnyMessage("corrupt", 0.001, 0.1, (message, rng) -> {
         int variants = message.corruptions().size();
@@ -35,7 +35,8 @@ public record Corrupt(Envelope message, int variant) implements MessageFault {
             return null;
         }
         Message other = variants.get(variant - 1);
-        return new OnMessage(message, world -> world.corrupt(message, other), sent -> new Corrupt(sent, variant));
+        return new OnMessage(message, world -> world.operator().corrupt(message, other),
+                sent -> new Corrupt(sent, variant));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.ExternalAction;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -32,8 +32,9 @@ public record Crash(String node) implements NodeAction {
             "crash",
             List.of(new Verb(
                     "crash n1",
-                    (form, rest) -> rest.indexOf(' ') < 0 ? new Crash(form.name(rest)) : CrashPoint.read(rest))),
-            List.of(MOVE, CrashPoint.MOVE));
+                    (form, rest) -> rest.indexOf(' ') < 0 ? new Crash(form.name(rest)) : CrashPoint.read(rest)),
+                    Recover.VERB),
+            List.of(MOVE, CrashPoint.MOVE, Recover.MOVE));
 
     @Override
     public String line() {
@@ -57,6 +58,6 @@ public record Crash(String node) implements NodeAction {
 
     @Override
     public void applyTo(World world, Node own) {
-        world.crash(own);
+        world.operator().crash(own);
     }
 }

@@ -1,14 +1,14 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.disk.DiskPoint.Operation;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -74,7 +74,7 @@ public record CrashPoint(Handover during, DiskPoint point) implements HandoverFa
     }
 
     private static Action attempt(Pending pending, DiskPoint point) {
-        return new FaultDuringDelivery(pending, (world, happened) -> world.crashAt(point, pending, happened),
+        return new FaultDuringDelivery(pending, (world, happened) -> world.operator().crashAt(point, pending, happened),
                 during -> new CrashPoint(during, point));
     }
 }

@@ -1,18 +1,18 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Message;
 import java.util.function.UnaryOperator;
 
 /** Loss of a message in the network. */
 public record Drop(Envelope message) implements MessageFault {
     public static final FaultKind KIND = new FaultKind(
-                    "drop",
-                    new Verb("drop n1 -> n2 MESSAGE #1", (form, rest) -> new Drop(form.envelope(rest))),
-                    new AnyMessage("drop", 0.005, 0.5, (message, rng) -> drop(message)))
+            "drop",
+            new Verb("drop n1 -> n2 MESSAGE #1", (form, rest) -> new Drop(form.envelope(rest))),
+            new AnyMessage("drop", 0.005, 0.5, (message, rng) -> drop(message)))
             .on(NetworkKind.UDP);
 
     @Override

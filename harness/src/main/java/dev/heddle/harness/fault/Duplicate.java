@@ -1,18 +1,18 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Message;
 import java.util.function.UnaryOperator;
 
 /** Duplication of a message by the network. */
 public record Duplicate(Envelope message) implements MessageFault {
     public static final FaultKind KIND = new FaultKind(
-                    "duplicate",
-                    new Verb("duplicate n1 -> n2 MESSAGE #1", (form, rest) -> new Duplicate(form.envelope(rest))),
-                    new AnyMessage("duplicate", 0.005, 0.5, (message, rng) -> duplicate(message)))
+            "duplicate",
+            new Verb("duplicate n1 -> n2 MESSAGE #1", (form, rest) -> new Duplicate(form.envelope(rest))),
+            new AnyMessage("duplicate", 0.005, 0.5, (message, rng) -> duplicate(message)))
             .on(NetworkKind.UDP);
 
     @Override
@@ -36,6 +36,6 @@ public record Duplicate(Envelope message) implements MessageFault {
     }
 
     private static Action duplicate(Message message) {
-        return new OnMessage(message, world -> world.duplicate(message), Duplicate::new);
+        return new OnMessage(message, world -> world.operator().duplicate(message), Duplicate::new);
     }
 }

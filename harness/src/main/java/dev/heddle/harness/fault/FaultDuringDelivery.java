@@ -1,15 +1,15 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Vocabulary;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Run;
+import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -22,7 +22,7 @@ import java.util.function.Function;
  * <p>The handler may end or wait before the fault happens, or the message may only reach its mailbox. The step is then
  * recorded as a plain delivery or arrival.
  */
-final class FaultDuringDelivery implements Action {
+final class FaultDuringDelivery implements Effect {
     private static final Vocabulary HANDOVERS = new Vocabulary(List.of(Deliver.VERB, Fire.VERB, Run.VERB));
 
     private final Pending pending;
@@ -63,7 +63,7 @@ final class FaultDuringDelivery implements Action {
             missed = !happened;
             onlyArrived = pending.isQueued();
         });
-        pending.applyTo(world);
+        world.perform(pending);
     }
 
     @Override

@@ -1,25 +1,26 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Vocabulary;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Postpone;
-import dev.heddle.harness.world.Preempt;
-import dev.heddle.harness.world.Run;
 import dev.heddle.harness.world.World;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The list of all faults. */
@@ -27,7 +28,6 @@ public final class Faults {
     /** Every fault, in the order in which executions draw them. */
     public static final List<FaultKind> ALL = List.of(
             Crash.KIND,
-            Recover.KIND,
             PartitionFault.KIND,
             Sever.KIND,
             Reset.KIND,
@@ -46,15 +46,15 @@ public final class Faults {
             ScaleOut.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
-                    Stream.of(Command.VERB, Settle.VERB, End.VERB, Hold.VERB, Preempt.VERB, Postpone.VERB),
-                    ALL.stream().flatMap(kind -> kind.verbs().stream()))
+            Stream.of(Command.VERB, Settle.VERB, End.VERB, Hold.VERB, Preempt.VERB, Postpone.VERB),
+            ALL.stream().flatMap(kind -> kind.verbs().stream()))
             .toList());
 
     /** The parsers of all events that a schedule can contain. */
     public static final Vocabulary VOCABULARY = new Vocabulary(Stream.concat(
-                    Stream.of(Boot.VERB, Deliver.VERB, Fire.VERB, Arrive.OF_MESSAGE, Arrive.OF_TIMER, Run.VERB,
-                            At.verb(INTERVENTIONS)),
-                    INTERVENTIONS.verbs().stream())
+            Stream.of(Boot.VERB, Deliver.VERB, Fire.VERB, Arrive.OF_MESSAGE, Arrive.OF_TIMER, Run.VERB,
+                    At.verb(INTERVENTIONS)),
+            INTERVENTIONS.verbs().stream())
             .toList());
 
     private Faults() {}
@@ -75,17 +75,19 @@ public final class Faults {
     }
 
     /**
-     * Returns the faults with these names.
+     * Returns the fault with a name. The name of a move, such as {@code recover}, stands for its fault.
      *
      * @throws IllegalArgumentException if there is no such fault
      */
-    public static Set<FaultKind> named(Collection<String> names) {
-        List<String> known = ids(ALL);
-        names.stream().filter(name -> !known.contains(name)).findFirst().ifPresent(name -> {
-            throw new IllegalArgumentException("unknown fault '" + name + "'" + Likeness.hint(name, known)
-                    + " (known: " + String.join(", ", known) + ")");
-        });
-        return those(kind -> names.contains(kind.id()));
+    public static FaultKind named(String name) {
+        return ALL.stream().filter(kind -> kind.id().equals(name)).findFirst().or(() -> ofMove(name))
+                .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + name + "'"));
+    }
+
+    /** Returns the moves of some faults, except those that have been given the weight 0. */
+    public static Set<Move> moves(Set<FaultKind> kinds, Map<String, Double> weights) {
+        return kinds.stream().flatMap(kind -> kind.moves().stream())
+                .filter(move -> weights.getOrDefault(move.name(), 1.0) > 0).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the fault that a move belongs to, by the move's name; empty if the move is not a fault. */

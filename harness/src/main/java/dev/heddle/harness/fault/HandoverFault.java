@@ -1,11 +1,12 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.replay.BlockedReason;
+import dev.heddle.harness.replay.Match;
+import dev.heddle.harness.replay.ReplayableEvent;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.ReplayableEvent;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
@@ -19,7 +20,7 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
 
     /** Returns the message, timer or task of the delivery, or null if it cannot be delivered next. */
     default Pending pending(World world, Match match) {
-        Pending pending = during().find(world, match);
+        Pending pending = match.pending(during(), world);
         return world.model().allows(pending) ? pending : null;
     }
 
@@ -30,10 +31,10 @@ interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery 
 
     @Override
     default String hindrance(World world) {
-        Pending pending = during().find(world, Match.EXACT);
+        Pending pending = Match.EXACT.pending(during(), world);
         return pending != null && !world.model().allows(pending)
                 ? "something else happens first"
-                : during().hindrance(world);
+                : BlockedReason.of(during(), world);
     }
 
     /** Returns true, because the handler may end or sleep first. The world records the fault when it happens. */

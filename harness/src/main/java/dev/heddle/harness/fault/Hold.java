@@ -1,13 +1,13 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.ExternalAction;
-import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,6 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.world.ExternalAction;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Network;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.ExternalAction;
-import dev.heddle.harness.world.Network;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,14 +1,15 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.BlockedReason;
+import dev.heddle.harness.replay.Match;
+import dev.heddle.harness.replay.ReplayableEvent;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.BlockedReason;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.ReplayableEvent;
+import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -53,7 +54,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
     }
 
     /** A fault of a pending message. The event is created lazily, because it needs the message's text. */
-    record OnMessage(Message message, Consumer<World> effect, Function<Envelope, Event> event) implements Action {
+    record OnMessage(Message message, Consumer<World> effect, Function<Envelope, Event> event) implements Effect {
         @Override
         public void applyTo(World world) {
             effect.accept(world);

@@ -1,8 +1,8 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.World;
 import java.util.List;
 

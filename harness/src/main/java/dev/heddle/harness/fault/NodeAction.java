@@ -1,7 +1,7 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.world.ExternalAction;
-import dev.heddle.harness.world.Node;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.util.List;
 

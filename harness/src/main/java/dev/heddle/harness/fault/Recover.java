@@ -1,17 +1,17 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Restart of a crashed node from its durable state. */
 public record Recover(String node) implements NodeAction {
-    private static final Move MOVE = new Move("recover", 0.01, 0.5) {
+    static final Move MOVE = new Move("recover", 0.01, 0.5) {
         @Override
         public List<Event> insertions(List<String> nodes) {
             return nodes.stream().<Event>map(Recover::new).toList();
@@ -28,8 +28,7 @@ public record Recover(String node) implements NodeAction {
             return node.reserved() ? null : new Recover(node.name());
         }
     };
-    public static final FaultKind KIND = new FaultKind(
-            "recover", new Verb("recover n1", (form, rest) -> new Recover(form.name(rest))), MOVE).after(Crash.KIND);
+    static final Verb VERB = new Verb("recover n1", (form, rest) -> new Recover(form.name(rest)));
 
     @Override
     public String line() {
@@ -53,6 +52,6 @@ public record Recover(String node) implements NodeAction {
 
     @Override
     public void applyTo(World world, Node own) {
-        world.start(own);
+        world.operator().start(own);
     }
 }

@@ -1,12 +1,12 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Channel;
+import dev.heddle.harness.delivery.Network;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Channel;
-import dev.heddle.harness.world.Network;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;

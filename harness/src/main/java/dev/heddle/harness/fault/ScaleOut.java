@@ -1,10 +1,10 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -35,10 +35,10 @@ public final class ScaleOut {
 
     /** The fault as listed in {@link Faults}. */
     public static final FaultKind KIND = new FaultKind(
-                    "scale-out",
-                    List.of(new Verb("reserve n3", (form, rest) -> new Reserve(form.name(rest))),
-                            new Verb("add n3", (form, rest) -> new AddNode(form.name(rest)))),
-                    List.of(MOVE))
+            "scale-out",
+            List.of(new Verb("reserve n3", (form, rest) -> new Reserve(form.name(rest))),
+                    new Verb("add n3", (form, rest) -> new AddNode(form.name(rest)))),
+            List.of(MOVE))
             .harsh();
 
     private ScaleOut() {}
@@ -104,7 +104,7 @@ public final class ScaleOut {
 
         @Override
         public void applyTo(World world, Node own) {
-            world.start(own);
+            world.operator().start(own);
         }
     }
 }

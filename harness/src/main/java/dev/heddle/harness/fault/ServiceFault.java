@@ -1,13 +1,13 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Task;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
  *
  * @param call the number of the failing request or answer, where 1 is the next
  */
-public record ServiceFault(String node, int call) implements NodeAction {
+record ServiceFault(String node, int call) implements NodeAction {
 
     /** The highest value of {@code call} that a search chooses. */
     private static final int MAX_CALL = 8;

@@ -1,11 +1,11 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Network;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.ConnectedMajority;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Network;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.BitSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.NodeProcess;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.NodeProcess;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 

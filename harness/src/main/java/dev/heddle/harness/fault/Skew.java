@@ -1,18 +1,18 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Sets a node's clocks ahead of the true time, or behind it. An offset of 0 corrects them. */
-public record Skew(String node, long aheadMillis) implements NodeAction {
+record Skew(String node, long aheadMillis) implements NodeAction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final Pattern REST = Pattern.compile("([^ ]+) (\\+0|[+-][1-9][0-9]{0,8})ms");
     /** The share of actions that correct a clock. */

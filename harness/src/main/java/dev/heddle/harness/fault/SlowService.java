@@ -1,7 +1,7 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.world.ExternalAction;
-import dev.heddle.harness.world.Node;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  *
  * @param millis the additional time, in milliseconds
  */
-public record SlowService(String node, long millis) implements TimedNodeFault {
+record SlowService(String node, long millis) implements TimedNodeFault {
     public static final FaultKind KIND = TimedNodeFault.kind(
             "slow-service", 0.005, 0.5, 100, world -> world.time().usesServices(), SlowService::new).harsh();
 

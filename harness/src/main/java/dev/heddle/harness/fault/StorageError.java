@@ -1,17 +1,17 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.DiskError;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
 /** Injects a disk error that happens once, at the node's next read, write or crash. */
-public record StorageError(String node, DiskError error) implements NodeAction {
+record StorageError(String node, DiskError error) implements NodeAction {
     private static final DiskError[] ERRORS = DiskError.values();
     private static final Move MOVE = new Move.WhileBusy("storage", 0.001, 0.05) {
         @Override

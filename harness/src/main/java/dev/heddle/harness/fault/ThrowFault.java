@@ -1,18 +1,18 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
 /** Throws an exception instead of running a handler. The delivery is lost, and supervision handles the exception. */
-public record ThrowFault(Handover during) implements HandoverFault {
+record ThrowFault(Handover during) implements HandoverFault {
     private static final String DURING = " during ";
     private static final Move MOVE = new Move("exception", 0.001, 0.1) {
         @Override
@@ -61,6 +61,7 @@ public record ThrowFault(Handover during) implements HandoverFault {
     }
 
     static Action attempt(Pending pending) {
-        return new FaultDuringDelivery(pending, World::throwInHandler, ThrowFault::new);
+        return new FaultDuringDelivery(pending, (world, happened) -> world.operator().throwInHandler(happened),
+                ThrowFault::new);
     }
 }

@@ -1,9 +1,9 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fuzz.CampaignResult.Ending;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

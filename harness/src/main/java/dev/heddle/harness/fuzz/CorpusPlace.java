@@ -22,7 +22,7 @@ public record CorpusPlace(Path file, boolean kept) {
     /** Returns the first of {@code name.schedule}, {@code name-2.schedule}, … that is free or has this content. */
     public static CorpusPlace of(Path folder, String name, String text) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
-        for (int i = 1; ; i++) {
+        for (int i = 1;; i++) {
             Path file = folder.resolve(name + (i == 1 ? "" : "-" + i) + ".schedule");
             if (!Files.exists(file)) {
                 return new CorpusPlace(file, false);

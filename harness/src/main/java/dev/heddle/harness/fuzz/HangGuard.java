@@ -1,6 +1,6 @@
 package dev.heddle.harness.fuzz;
 
-import dev.heddle.harness.world.UncontrolledException;
+import dev.heddle.harness.failure.UncontrolledException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;

@@ -23,7 +23,7 @@ public final class RunDirectory {
         String name = fileName(target) + "-"
                 + (bugs.isEmpty() ? "none" : fileName(String.join("+", bugs))) + "-" + seed;
         Files.createDirectories(out);
-        for (int i = 1; ; i++) {
+        for (int i = 1;; i++) {
             Path candidate = out.resolve(i == 1 ? name : name + "-" + i);
             try {
                 return Files.createDirectory(candidate);

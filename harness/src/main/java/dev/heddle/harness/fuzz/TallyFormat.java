@@ -76,7 +76,7 @@ public final class TallyFormat {
                 case "unjudged" -> unjudged.put(parts[1], parts[2]);
                 case "covered" -> coverage = new Coverage();
                 case "coverage" -> coverage.addRow(Arrays.asList(parts).subList(1, parts.length));
-                default -> { }
+                default -> {}
             }
         }
         Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], faults, causes);

@@ -1,7 +1,7 @@
 package dev.heddle.harness.fuzz;
 
-import dev.heddle.harness.world.ExecutionThreads;
-import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.thread.ExecutionThreads;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.function.Function;

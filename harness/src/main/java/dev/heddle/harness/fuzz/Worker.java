@@ -1,6 +1,8 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.coverage.Coverage;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
@@ -11,8 +13,6 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

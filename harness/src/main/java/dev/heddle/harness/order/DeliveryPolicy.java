@@ -6,7 +6,7 @@ import dev.heddle.harness.world.World;
 @FunctionalInterface
 public interface DeliveryPolicy {
     /**
-     * Returns the index of the next message, as in {@link dev.heddle.harness.world.Network#message}.
+     * Returns the index of the next message, as in {@link dev.heddle.harness.delivery.Network#message}.
      *
      * @param count the number of deliverable messages, at least 1
      */

@@ -1,9 +1,9 @@
 package dev.heddle.harness.order;
 
+import dev.heddle.harness.delivery.Channel;
+import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Channel;
-import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.World;
 
 /** Chooses the message with the lowest key; the first if there are several. */

@@ -1,7 +1,7 @@
 package dev.heddle.harness.order;
 
+import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.World;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.heddle.harness.order;
 
+import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Message;
 import dev.heddle.harness.world.World;
 import java.util.Arrays;
 

@@ -1,5 +1,11 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
@@ -8,13 +14,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FairEndStrategy;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.TargetSystem;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import java.lang.invoke.MethodHandles;
@@ -145,7 +145,7 @@ public final class Coordinator implements AutoCloseable {
         /** Chooses the next action; returns the outcome if there is none. */
         private Outcome chosen() {
             if (!world.readiness().reached()) {
-                world.readiness().set(!world.readiness().booting() && ready.test(world));
+                world.readiness().set(!world.readiness().booting() && ready.test(world.cluster()));
                 stepsBeforeReady = steps;
             }
             // The fair end has its own limits.

@@ -1,6 +1,6 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.world.Handover;
+import dev.heddle.harness.event.Handover;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;

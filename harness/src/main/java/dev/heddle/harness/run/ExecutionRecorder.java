@@ -1,10 +1,10 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.run.ExecutionRecord.Message;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -29,7 +29,7 @@ public final class ExecutionRecorder implements StepListener {
             pending.add(messages.size());
             messages.add(new Message(sent, steps.size(), 0, created.get(messages.size()).isInternal()));
         }
-        for (Iterator<Integer> rest = pending.iterator(); rest.hasNext(); ) {
+        for (Iterator<Integer> rest = pending.iterator(); rest.hasNext();) {
             int index = rest.next();
             if (!world.isPending(created.get(index))) {
                 Message message = messages.get(index);

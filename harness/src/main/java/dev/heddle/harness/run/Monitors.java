@@ -1,12 +1,12 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Goal;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.SortedMap;
@@ -47,7 +47,7 @@ final class Monitors {
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
             // ObservedCluster is slow, so use it only until the invariant has had something to check.
-            shown[i] = judged[i] ? world : new ObservedCluster(world);
+            shown[i] = judged[i] ? world.cluster() : new ObservedCluster(world.cluster());
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
@@ -90,8 +90,9 @@ final class Monitors {
 
     /** Returns true if the last step threw an exception, lost or changed a message, or completed a deadlock. */
     boolean stepFailed() {
-        return world.failure() != null || world.changedMessage() != null || !world.lostMessages().isEmpty()
-                || world.deadlock() != null;
+        return world.cluster().failure() != null || world.cluster().changedMessage() != null
+                || !world.cluster().lostMessages().isEmpty()
+                || world.cluster().deadlock() != null;
     }
 
     private Violation afterStep(int monitor, int acted, boolean eventful) {

@@ -24,7 +24,9 @@ import java.util.Optional;
  */
 public record NumberedExecution(long seed, long number) {
     /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
-    enum Part { FEW_FAULTS, PREEMPTIONS, PHASES, TIMES }
+    enum Part {
+        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES
+    }
 
     /** Returns the generator for all choices of the strategy. */
     public Rng rng() {

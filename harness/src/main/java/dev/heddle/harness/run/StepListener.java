@@ -1,6 +1,6 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.world.Action;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.world.World;
 
 /** Called after each step of an execution. */

@@ -1,10 +1,10 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.LogLine;
-import dev.heddle.harness.world.Run;
 import java.util.List;
 
 /**

@@ -1,5 +1,11 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
@@ -9,11 +15,6 @@ import dev.heddle.harness.run.StepRecord.Output;
 import dev.heddle.harness.run.StepRecord.Uncaught;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.History;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,8 +46,8 @@ final class StepRecorder {
         answersBefore += answers.size();
         boolean suspended = world.threads().suspensions() > suspensionsBefore;
         suspensionsBefore = world.threads().suspensions();
-        Output output = new Output(sent, answers, world.log().lines(), uncaught(world.failure()), suspended);
-        long nanos = !byRule && action instanceof At.Intervention intervention ? intervention.nanos()
+        Output output = new Output(sent, answers, world.log().lines(), uncaught(world.cluster().failure()), suspended);
+        long nanos = !byRule && action instanceof Intervention intervention ? intervention.nanos()
                 : world.simulated() ? world.nowNanos() - World.EPOCH_NANOS : Event.UNTIMED;
         return new StepRecord(event, nanos, !byRule, node, output, cuts(world));
     }
@@ -58,10 +59,10 @@ final class StepRecorder {
 
     private NodeChange change(Node node, World world) {
         NodeState before = states.get(node.name());
-        NodeView view = world.view(node.index());
+        NodeView view = world.cluster().view(node.index());
         Map<String, String> fields = new LinkedHashMap<>();
         if (view != null) {
-            view.fields((field, value) -> fields.put(field, world.text(value)));
+            view.fields((field, value) -> fields.put(field, world.cluster().text(value)));
         } else if (before != null) {
             fields.putAll(before.fields());
         }

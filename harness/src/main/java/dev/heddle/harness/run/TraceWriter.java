@@ -1,11 +1,11 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.schedule.Escapes;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;

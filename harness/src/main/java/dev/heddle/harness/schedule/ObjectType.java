@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.schedule.Parts.Form;
 import java.lang.reflect.Array;
 import java.util.Collection;
@@ -29,9 +30,6 @@ final class ObjectType {
     private static final Form ENTRY = new Form("", "=", "");
     private static final Form EMPTY_OPTIONAL = new Form("Optional.empty", "", "");
     private static final Form OPTIONAL = new Form("Optional[", "", "]");
-    /** The beginnings of the names of classes that threads may share. */
-    private static final List<String> THREAD_SAFE = List.of(
-            "java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent.");
 
     private static final ClassValue<ObjectType> TYPES = new ClassValue<>() {
         @Override
@@ -63,7 +61,7 @@ final class ObjectType {
         fixed = constant || (value ? Fields.areFinal(type) : isImmutableCollection(type));
         data = contents != null || type == Void.class || Comparable.class.isAssignableFrom(type);
         threadSafe = !type.isEnum() && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .anyMatch(c -> THREAD_SAFE.stream().anyMatch(c.getName()::startsWith));
+                .anyMatch(c -> SpecialCase.THREAD_SAFE.appliesTo(c.getName()));
         ownText = type.isRecord() || ScalaParts.isProduct(type) ? null : (Boolean) declaresText(type);
     }
 

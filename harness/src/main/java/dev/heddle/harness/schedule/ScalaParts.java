@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Reads the parts of Scala's collections and case classes. Uses reflection, so Scala may have any version or be absent.
  */
-final class ScalaParts {
+public final class ScalaParts {
     private static final Form PAIR = new Form("", " -> ", "");
     private static final ClassValue<Map<String, Method>> METHODS = new ClassValue<>() {
         @Override
@@ -108,7 +108,7 @@ final class ScalaParts {
     }
 
     /** Returns the supertype with this name, or null. */
-    private static Class<?> implementing(Class<?> type, String name) {
+    public static Class<?> implementing(Class<?> type, String name) {
         if (type == null || type.getName().equals(name)) {
             return type;
         }

@@ -1,6 +1,6 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.world.Node;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,11 +1,11 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.World;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

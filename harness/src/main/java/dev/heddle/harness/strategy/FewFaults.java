@@ -1,5 +1,7 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
@@ -11,9 +13,7 @@ import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.fault.Shutdown;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.ExternalAction;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,6 +38,8 @@ public final class FewFaults {
     /** The faults that this class injects. */
     private static final List<FaultKind> SERIOUS =
             List.of(Crash.KIND, Outage.KIND, Shutdown.KIND, PartitionFault.KIND, Pause.KIND);
+    private static final String RECOVER = "recover";
+
     /** The share of executions that have few faults, if the target has a reaction time. */
     private static final double SHARE = 2.0 / 3;
     private static final int MIN_FAULTS = 2;
@@ -102,7 +104,9 @@ public final class FewFaults {
      */
     public static Optional<FewFaults> draw(FuzzSettings settings, Duration reaction, Limits limits, Rng rng) {
         List<FaultKind> kinds = new ArrayList<>(SERIOUS.stream().filter(settings.faults()::contains).toList());
-        boolean weighted = settings.weights().keySet().stream().flatMap(move -> Faults.ofMove(move).stream())
+        boolean weighted = settings.weights().keySet().stream()
+                .filter(move -> !move.equals(RECOVER) || restarts(settings))
+                .flatMap(move -> Faults.ofMove(move).stream())
                 .anyMatch(kind -> SERIOUS.contains(kind.drawnWith()));
         if (reaction.isZero() || !limits.timed() || kinds.isEmpty() || weighted || !rng.chance(SHARE)) {
             return Optional.empty();
@@ -111,6 +115,11 @@ public final class FewFaults {
             kinds.remove(rng.nextInt(kinds.size()));
         }
         return Optional.of(new FewFaults(kinds, settings, reaction, limits, rng));
+    }
+
+    /** Returns false if the user wants crashed nodes to stay down. */
+    private static boolean restarts(FuzzSettings settings) {
+        return settings.weights().getOrDefault(RECOVER, 1.0) > 0;
     }
 
     /** Returns the settings of the strategy that chooses everything else. */
@@ -151,7 +160,7 @@ public final class FewFaults {
         // As in a replay, everything that is due at the time of an intervention happens first.
         return world.time().nextNanos() <= at
                 ? world.time().next()
-                : new At.Intervention(at - World.EPOCH_NANOS, atOnce.remove());
+                : new Intervention(at - World.EPOCH_NANOS, atOnce.remove());
     }
 
     private List<ExternalAction> begin(Move move, World world) {
@@ -170,7 +179,7 @@ public final class FewFaults {
     /** Ends one of the open faults. If the repair also ends others, these begin again, like a link that flaps. */
     private List<ExternalAction> repair(World world) {
         List<ExternalAction> repairable = open.stream().filter(fault -> fault.repair().possible(world)
-                && (!(fault.repair() instanceof Recover) || settings.faults().contains(Recover.KIND))).toList();
+                && (!(fault.repair() instanceof Recover) || restarts(settings))).toList();
         if (repairable.isEmpty()) {
             return List.of();
         }
@@ -178,7 +187,6 @@ public final class FewFaults {
         open.remove(fault);
         ExternalAction repair = fault.repair();
         if (repair instanceof Recover) {
-            world.history().choseFault(Recover.KIND.id());
             open.removeIf(other -> repair.equals(other.repair()));
         }
         return Stream.concat(Stream.of(repair), open.stream().filter(repair::ends).distinct()).toList();

@@ -1,12 +1,12 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.ScaleOut;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.SimulatedTime;
 import dev.heddle.harness.world.World;
 import java.time.Duration;
 
@@ -69,7 +69,7 @@ public final class InSimulatedTime implements Strategy {
     public Action choose(World world) {
         if (strategy.atOnce()) {
             Action action = strategy.choose(world);
-            return action == null ? null : new At.Intervention(world.nowNanos() - World.EPOCH_NANOS, action);
+            return action == null ? null : new Intervention(world.nowNanos() - World.EPOCH_NANOS, action);
         }
         Action next = world.time().next();
         long due = world.time().nextNanos();
@@ -82,7 +82,7 @@ public final class InSimulatedTime implements Strategy {
         if (action == null || action instanceof Boot) {
             return action;
         } else if (action instanceof ScaleOut.Reserve) {
-            return new At.Intervention(0, action);
+            return new Intervention(0, action);
         }
         return timed(action, next, due);
     }
@@ -104,6 +104,6 @@ public final class InSimulatedTime implements Strategy {
                 : earliestNanos;
         long now = SimulatedTime.roundest(from, Math.min(dueNanos, from + pause));
         earliestNanos = timePasses ? now + pause : now;
-        return action == next ? action : new At.Intervention(now - World.EPOCH_NANOS, action);
+        return action == next ? action : new Intervention(now - World.EPOCH_NANOS, action);
     }
 }

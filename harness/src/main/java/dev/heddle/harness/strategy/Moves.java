@@ -1,13 +1,13 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Arrival;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,7 +37,7 @@ final class Moves {
         @Override
         public Action at(World world, int i, Rng rng) {
             Timer timer = world.timer(i);
-            return timer.mayExpire(world) && rng.chance(EXPIRES_EARLY) ? new Arrive.Arrival(timer) : timer;
+            return world.mayExpire(timer) && rng.chance(EXPIRES_EARLY) ? new Arrival(timer) : timer;
         }
     };
     /** Gives a mailbox, a task or a thread its turn. */
@@ -82,17 +82,17 @@ final class Moves {
     static int count(Move move, World world) {
         return move == DELIVER ? DELIVER.count(world)
                 : move == TIMER ? TIMER.count(world)
-                : move == TASK ? TASK.count(world)
-                : move == NEXT ? NEXT.count(world)
-                : move.count(world);
+                        : move == TASK ? TASK.count(world)
+                                : move == NEXT ? NEXT.count(world)
+                                        : move.count(world);
     }
 
     /** Returns the names of all moves, those of faults last. */
     static List<String> names() {
         return Stream.concat(
-                        Stream.concat(ORDER.stream().map(Move::name),
-                                Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME)),
-                        Faults.ALL.stream().map(FaultKind::moves).flatMap(List::stream).map(Move::name))
+                Stream.concat(ORDER.stream().map(Move::name),
+                        Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME)),
+                Faults.ALL.stream().map(FaultKind::moves).flatMap(List::stream).map(Move::name))
                 .toList();
     }
 }

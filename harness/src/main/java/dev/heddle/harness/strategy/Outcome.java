@@ -1,8 +1,8 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
 
 /** The end of an execution. */
 public sealed interface Outcome {

@@ -1,14 +1,15 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Resumption;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.world.Deviations;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Resumption;
-import dev.heddle.harness.world.SimulatedTime;
-import dev.heddle.harness.world.Timer;
 import dev.heddle.harness.world.World;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -141,7 +142,7 @@ public final class RandomDeviations implements Deviations.Chooser {
             return yielding ? 0 : SLOW_MICROS.next(rng);
         }
         // The futures of an actor run independently of its mailbox, so they count as another actor.
-        String actor = pending.receiver().name() + (pending.label().equals("Future") ? " Future" : "");
+        String actor = pending.receiver().name() + (pending.label().equals(Task.FUTURE) ? " Future" : "");
         boolean routine = pending.isInternal() || pending.label().equals(Deviations.RESUME);
         Pending cause = world.port().handled();
         boolean followsApplication = !routine || cause != null && ofApplication.get((int) cause.serial());

@@ -1,16 +1,17 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.fault.ScaleOut;
+import dev.heddle.harness.replay.BlockedReason;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Preempt;
-import dev.heddle.harness.world.ReplayableEvent;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class ScheduleReplay implements Strategy {
             if (event instanceof At at && at.event() instanceof End) {
                 return null;
             }
-            action = find((ReplayableEvent) event, world);
+            action = find(event, world);
         }
         return action;
     }
@@ -84,14 +85,15 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns the action for an event. If there is none, records the skip or the divergence and returns null. */
-    private Action find(ReplayableEvent event, World world) {
+    private Action find(Event event, World world) {
         boolean strict = next <= exact;
         boolean late = world.model().isLate(event);
         boolean early = !world.readiness().reached() && needsReadiness(At.plain(event));
-        Action action = late || early ? null : event.find(world, strict ? Match.EXACT : Match.EARLIEST);
+        Action action = late || early ? null : (strict ? Match.EXACT : Match.EARLIEST).find(event, world);
         if (action == null && strict) {
             String hindrance =
-                    late ? "the time has passed" : early ? "the system is not ready yet" : event.hindrance(world);
+                    late ? "the time has passed"
+                            : early ? "the system is not ready yet" : BlockedReason.of(event, world);
             divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));
         } else if (action == null) {
             skipped.add(next);
@@ -111,7 +113,7 @@ public final class ScheduleReplay implements Strategy {
     private void confirm() {
         if (unconfirmed != null && !unconfirmed.toEvent().equals(events.get(next - 1))) {
             divergence = new Divergence(next, events.get(next - 1).line(), "the step ended before the fault",
-                    unconfirmed instanceof At.Intervention ? List.of() : List.of(unconfirmed.toEvent().line()));
+                    unconfirmed instanceof Intervention ? List.of() : List.of(unconfirmed.toEvent().line()));
         }
         unconfirmed = null;
     }

@@ -1,6 +1,6 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.world.Action;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.world.World;
 
 /** Decides, step by step, what happens next in one execution. */

@@ -1,7 +1,7 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.Readiness;
 import dev.heddle.harness.world.World;
 import java.time.Duration;

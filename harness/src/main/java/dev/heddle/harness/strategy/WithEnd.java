@@ -1,8 +1,8 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.World;
 
 /**

@@ -1,7 +1,7 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.World;
 
 /** Delegates to another strategy, and lets the world preempt running code at random places. */

@@ -1,9 +1,9 @@
 package dev.heddle.harness.suite;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

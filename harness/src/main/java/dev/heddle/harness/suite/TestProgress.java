@@ -1,6 +1,6 @@
 package dev.heddle.harness.suite;
 
-import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

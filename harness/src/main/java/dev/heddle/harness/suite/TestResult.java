@@ -1,6 +1,7 @@
 package dev.heddle.harness.suite;
 
-import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 
 /**
  * The result of one test in one execution.
@@ -13,5 +14,7 @@ import dev.heddle.harness.world.UncontrolledBehavior;
 public record TestResult(
         Status status, Throwable thrown, UncontrolledBehavior uncontrolled, long firstStep, long lastStep) {
     /** The ways in which a test can end. If a test reports two results, the one that is declared later here wins. */
-    public enum Status { SKIPPED, PASSED, FAILED, REJECTED }
+    public enum Status {
+        SKIPPED, PASSED, FAILED, REJECTED
+    }
 }

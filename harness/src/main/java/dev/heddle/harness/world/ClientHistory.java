@@ -1,5 +1,11 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.failure.UnknownCommandException;
 import dev.heddle.harness.invariant.ClientEvent;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +40,7 @@ final class ClientHistory {
         int operation = operation(client, system.operation(text));
         events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text));
         Message message = message(client, node, text, operation, system);
-        message.operation = operation;
+        message.belongsTo(operation);
         return message;
     }
 
@@ -59,11 +65,10 @@ final class ClientHistory {
 
     /** Returns a copy of a message. Records the copy if it is a client's command. */
     Message duplicated(Message message) {
-        Message copy = message.copy();
-        copy.operation = message.operation;
-        if (message.operation != Response.NO_OPERATION) {
+        Message copy = message.duplicate();
+        if (message.operation() != Response.NO_OPERATION) {
             events.add(new ClientEvent.Invoked(
-                    message.operation, message.from().name(), message.to().node().index(), message.text()));
+                    message.operation(), message.from().name(), message.to().node().index(), message.text()));
         }
         return copy;
     }

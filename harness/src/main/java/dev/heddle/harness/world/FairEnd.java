@@ -1,5 +1,9 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.PendingEvents;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Action;
 import java.util.List;
 
 /** The last phase of an execution, in which faults stop and a fixed, fair rule chooses every step. */

@@ -1,9 +1,23 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Endpoints;
+import dev.heddle.harness.delivery.FailureTracker;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.PendingEvents;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.delivery.StepContext;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.random.NodeRandom;
 
 /**
@@ -47,8 +61,7 @@ public final class Port {
 
     /** Reports a sent message. Messages of a node that is down are lost. */
     public void send(Message message) {
-        Node sender = message.from().node();
-        if (sender == null || sender.up() || message.lossless()) {
+        if (message.leaves()) {
             pendingEvents.add(message);
         }
     }
@@ -71,7 +84,7 @@ public final class Port {
 
     /** Reports a task that can run now. */
     public void submit(Task task) {
-        ready(task, task::perform);
+        ready(task, task.turn());
     }
 
     /** Reports that a new message, or an arriving message or timer, waits in a mailbox. */

@@ -1,5 +1,9 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import java.util.ArrayList;

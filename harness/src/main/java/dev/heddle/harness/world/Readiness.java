@@ -1,5 +1,7 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.StepContext;
 import java.util.List;
 
 /**

@@ -1,12 +1,15 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.StableText;
 
 /**
  * The actor system under test. Each coordinator has one.
  *
- * <p>Only one thread runs at a time; see {@link ExecutionThreads}.
+ * <p>Only one thread runs at a time; see {@code ExecutionThreads}.
  */
 public interface TargetSystem extends AutoCloseable {
     /** Starts a node. {@link Node#incarnation} is 1 for a boot and higher for a recovery. */
@@ -47,7 +50,7 @@ public interface TargetSystem extends AutoCloseable {
      * Returns the message for a client's command.
      *
      * @param text a command of the target's workload
-     * @param operation the operation's number, for its answers ({@link Response#operation()})
+     * @param operation the operation's number, for its answers ({@code Response.operation})
      */
     Message command(Endpoint client, Node node, String text, int operation);
 
@@ -71,7 +74,7 @@ public interface TargetSystem extends AutoCloseable {
         return false;
     }
 
-    /** Returns the number of stored changes in a node's state, or -1 if it is unknown; see {@link Cluster#revision}. */
+    /** Returns the number of stored changes in a node's state, or -1 if it is unknown; see {@code Cluster.revision}. */
     default long revision(Node node) {
         return -1;
     }

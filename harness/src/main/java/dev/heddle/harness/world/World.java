@@ -1,38 +1,55 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.disk.DiskPoint;
-import dev.heddle.harness.invariant.ChangedMessage;
+import dev.heddle.harness.delivery.Arrival;
+import dev.heddle.harness.delivery.Channel;
+import dev.heddle.harness.delivery.Deliveries;
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Endpoints;
+import dev.heddle.harness.delivery.FailureTracker;
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.Network;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.NodeSet;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.PendingEvents;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.delivery.StepContext;
+import dev.heddle.harness.delivery.TimeModel;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.delivery.Timers;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
-import dev.heddle.harness.invariant.Deadlock;
-import dev.heddle.harness.invariant.Failure;
-import dev.heddle.harness.invariant.LostMessage;
-import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.schedule.NetworkKind;
-import java.util.ArrayList;
+import dev.heddle.harness.thread.ExecutionThreads;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * The state of one execution: nodes, network, timers, tasks, clock and history.
  *
- * <p>Strategies read it, {@link #apply} changes it, and the adapter of the system under test reports to its {@link
- * #port}. It is not thread-safe. {@link #reset} prepares it for the next execution.
+ * <p>Strategies read it, {@link #apply} changes it, invariants read its {@link #cluster}, and the system under
+ * test reports to its {@link #port}. It is not thread-safe. {@link #reset} prepares it for the next execution.
  */
-public final class World implements Cluster {
+public final class World {
     /** The virtual time at which every execution begins: 2000-01-01T00:00:00Z, in nanoseconds. */
-    public static final long EPOCH_NANOS = 946_684_800_000_000_000L;
+    public static final long EPOCH_NANOS = StepContext.EPOCH_NANOS;
 
     final PendingEvents pendingEvents;
-    final Deliveries deliveries;
+    private final Deliveries deliveries;
     private final WorldOptions options;
-    private final NodeSet nodes;
+    final NodeSet nodes;
     private final Endpoints endpoints = new Endpoints();
     private final History history = new History();
-    private final ClientHistory clients = new ClientHistory(history);
-    private final FailureTracker failures;
-    private final StepContext context;
+    final ClientHistory clients = new ClientHistory(history);
+    final FailureTracker failures;
+    final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
     private final Timers timers = new Timers();
@@ -40,11 +57,10 @@ public final class World implements Cluster {
     private final Readiness readiness;
     private final FairEnd fairEnd;
     private final Port port;
-    private final Views views = new Views();
-    private TargetSystem system;
+    private final WorldView cluster = new WorldView(this);
+    private final Operator operator = new Operator(this);
+    TargetSystem system;
     private long seed;
-    /** The number of nodes that were started before any client sent a command, or were added by a scale-out. */
-    private int startedFirst;
 
     public World(WorldOptions options) {
         this.options = options;
@@ -52,7 +68,7 @@ public final class World implements Cluster {
         failures = new FailureTracker(nodes);
         context = new StepContext(options.timing().simulated());
         network = new Network(options.network(), nodes.all().size(), context::nowNanos);
-        pendingEvents = new PendingEvents(options, network, timers, history, failures, context);
+        pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
         readiness = new Readiness(context, nodes.all());
         fairEnd = new FairEnd(nodes.all(), pendingEvents);
@@ -78,14 +94,14 @@ public final class World implements Cluster {
         readiness.set(true);
         failures.clear();
         preemptions.clear();
-        startedFirst = 0;
-        views.forget();
+        operator.startedFirst = 0;
+        cluster.forget();
     }
 
     /** Stops every node that is up without recording it. Call {@link #reset} afterwards. */
     public void stopAll() {
-        nodes.all().stream().filter(Node::up).forEach(this::crash);
-        views.forget();
+        nodes.all().stream().filter(Node::up).forEach(operator::crash);
+        cluster.forget();
         system.reset();
     }
 
@@ -97,14 +113,42 @@ public final class World implements Cluster {
 
     /** Performs an action and records it. */
     public void apply(Action action) {
-        history.performed(action, simulated() ? action instanceof At.Intervention : !fairEnd.begun());
+        history.performed(action, simulated() ? action instanceof Intervention : !fairEnd.begun());
         context.nextStep();
         log.nextStep();
         failures.nextStep(action);
         preemptions.nextStep(action);
-        action.applyTo(this);
+        perform(action);
         deliveries.runAtOnce();
         endStep();
+    }
+
+    /** Performs an action as a part of the current step. */
+    public void perform(Action action) {
+        if (action instanceof Pending pending) {
+            deliveries.deliver(pending);
+        } else if (action instanceof Arrival arrival) {
+            deliveries.arrive(arrival.pending());
+        } else if (action instanceof Intervention timed) {
+            context.advanceTo(EPOCH_NANOS + timed.nanos());
+            perform(timed.action());
+        } else if (action instanceof Preempt preempt) {
+            preemptions.plan(preempt);
+        } else if (action instanceof Postpone postpone) {
+            deviations().plan(postpone);
+        } else {
+            ((Effect) action).applyTo(this);
+        }
+    }
+
+    /** Returns the world as invariants read it. */
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    /** Returns the means by which commands and faults change the world. */
+    public Operator operator() {
+        return operator;
     }
 
     /** Ends the faults of the current step and discards the caches. May be called repeatedly. */
@@ -113,7 +157,7 @@ public final class World implements Cluster {
             context.end();
             threads().endStep();
             pendingEvents.endStep();
-            views.forget();
+            cluster.forget();
         }
     }
 
@@ -228,7 +272,6 @@ public final class World implements Cluster {
         return context.deliveries();
     }
 
-    @Override
     public long nowNanos() {
         return context.nowNanos();
     }
@@ -258,90 +301,20 @@ public final class World implements Cluster {
         return pendingEvents.contains(pending);
     }
 
-    @Override
     public int size() {
         return nodes.all().size();
     }
 
-    @Override
     public String name(int node) {
         return nodes.all().get(node).name();
     }
 
-    @Override
-    public NodeView view(int node) {
-        return views.of(node, nodes, system);
-    }
-
-    @Override
-    public String text(Object value) {
-        return system.text(value);
-    }
-
-    @Override
     public List<ClientEvent> clients() {
         return clients.events();
     }
 
-    @Override
-    public boolean startedBeforeCommands() {
-        return startedFirst == size();
-    }
-
-    @Override
-    public long revision(int node) {
-        Node read = nodes.all().get(node);
-        return read.up() ? system.revision(read) : -1;
-    }
-
-    @Override
-    public boolean connected(int from, int to) {
-        return !network.isCut(nodes.all().get(from), nodes.all().get(to));
-    }
-
-    @Override
     public boolean faultFree() {
         return failures.faultFree();
-    }
-
-    @Override
-    public boolean ranApplication() {
-        return context.ranApplication();
-    }
-
-    @Override
-    public boolean hasPersisted() {
-        return history.hasPersisted();
-    }
-
-    @Override
-    public long lastFaultNanos() {
-        return failures.lastFaultNanos();
-    }
-
-    @Override
-    public Failure failure() {
-        return failures.failure();
-    }
-
-    @Override
-    public List<LostMessage> lostMessages() {
-        return failures.lostMessages();
-    }
-
-    @Override
-    public ChangedMessage changedMessage() {
-        return failures.changed();
-    }
-
-    @Override
-    public boolean isInHandler(int node, Object state) {
-        return system.isInHandler(nodes.all().get(node), state);
-    }
-
-    @Override
-    public Deadlock deadlock() {
-        return failures.deadlock();
     }
 
     /** Returns the node with a name, or null. */
@@ -354,102 +327,20 @@ public final class World implements Cluster {
         return endpoints.channel(from, to);
     }
 
-    /** Returns the timers of an endpoint that are armed, or have expired and are ready. */
-    List<Pending> timersOf(String owner) {
-        List<Pending> found = new ArrayList<>(ready());
-        found.addAll(armed());
-        found.removeIf(pending -> !(pending instanceof Timer) || !pending.receiver().name().equals(owner));
-        return found;
-    }
-
     /** Returns the client with a name. Creates it if it does not exist. */
     public Endpoint client(String name) {
         return endpoints.getOrAdd(name, null);
     }
 
-    // ---- called by actions ----
-
-    /** Advances the clock to a time, unless that is in the past. */
-    void advanceTo(long nanos) {
-        context.advanceTo(nanos);
-    }
-
-    /** Boots or recovers a node. */
-    public void start(Node node) {
-        if (node.incarnation() == 0) {
-            context.countDelivery(false);
-            startedFirst += clients.events().isEmpty() || node.reserved() ? 1 : 0;
-        }
-        nodes.up(node, seed);
-        network.refresh();
-        context.begin(node.endpoint(), null);
-        system.start(node);
-        context.end();
-    }
-
-    public void crash(Node node) {
-        nodes.down(node);
-        stopCrashed(node);
-    }
-
     /**
-     * Crashes the receiver of {@code next} if its handler reaches the crash point in the current step.
-     *
-     * @param happened called at the end of the step, with true if the node crashed
+     * Returns true if the outcome can change when a timer expires now and is handled later. That is the case if another
+     * message can reach the actor in between, and the timer's message survives cancellation.
      */
-    public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
-        Node node = next.receiver().node();
-        node.disk().losePowerAt(point, () -> {
-            failures.faultHappened();
-            nodes.down(node);
-        });
-        threads().atEndOfStep(() -> {
-            node.disk().keepPower();
-            happened.accept(!node.up());
-            if (!node.up()) {
-                stopCrashed(node);
-            }
-        });
-    }
-
-    /**
-     * Throws an exception instead of running the next handler within the current step.
-     *
-     * @param happened called at the end of the step, with true if the exception was thrown
-     */
-    public void throwInHandler(Consumer<Boolean> happened) {
-        failures.inject();
-        threads().atEndOfStep(() -> happened.accept(!failures.withdraw()));
-    }
-
-    /** Replaces a pending message by another one. */
-    public void corrupt(Message message, Message other) {
-        pendingEvents.replace(message, other);
-    }
-
-    private void stopCrashed(Node node) {
-        system.abandon(node);
-        context.acted(node);
-        pendingEvents.crashed(node);
-        system.stop(node);
-        node.handle(null);
-    }
-
-    /** Returns true if clients send this command to a node. */
-    public boolean accepts(Node node, String command) {
-        return system.accepts(node, command);
-    }
-
-    /** Sends a client's command. */
-    public void command(Endpoint client, Node node, String text) {
-        if (!node.up()) {
-            failures.faultHappened();
+    public boolean mayExpire(Timer timer) {
+        boolean busy = false;
+        for (int i = 0; timer.outlivesCancelling() && i < channelCount() && !busy; i++) {
+            busy = channel(i).to() == timer.owner();
         }
-        pendingEvents.add(clients.invoked(client, node, text, system));
-    }
-
-    /** Duplicates a message, even if its sender has crashed. */
-    public void duplicate(Message message) {
-        pendingEvents.add(clients.duplicated(message));
+        return busy;
     }
 }

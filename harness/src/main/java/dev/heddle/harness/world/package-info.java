@@ -1,7 +1,5 @@
 /**
- * The state of one execution: nodes, network, pending deliveries and the clock.
- *
- * <p>An adapter reports what the actors send and arm to {@link dev.heddle.harness.world.World}, and {@link
- * dev.heddle.harness.world.Action}s drive it. Nothing here depends on Akka.
+ * The state of one execution. The system under test reports to the {@link dev.heddle.harness.world.Port}, strategies
+ * choose actions for the {@link dev.heddle.harness.world.World}, and invariants read it.
  */
 package dev.heddle.harness.world;

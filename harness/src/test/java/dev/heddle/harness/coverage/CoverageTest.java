@@ -2,19 +2,21 @@ package dev.heddle.harness.coverage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CoverageTest {
-    private enum Mode { CALM, BUSY }
+    private enum Mode {
+        CALM, BUSY
+    }
 
     private final Bench bench = Bench.up(2, NetworkKind.FIFO);
     private final Mode[] modes = {Mode.CALM, Mode.CALM};
@@ -73,7 +75,7 @@ class CoverageTest {
 
     @Test
     void interventionsInSimulatedTimeCountAsTheirEvents() {
-        step(new At.Intervention(0, new Crash("n1")));
+        step(new Intervention(0, new Crash("n1")));
         assertEquals(Map.of("crash", 1L), coverage.events());
     }
 

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.failure.InjectedException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DiskTest {
-    private final Disk disk = new Disk();
+    private final NodeDisk disk = new NodeDisk();
 
     @Test
     void startsEmptyAndIgnoresWritesUntilMounted() {
@@ -138,7 +139,8 @@ class DiskTest {
         disk.mount();
         disk.write("a");
         disk.fault(DiskError.WRITE);
-        assertThrows(DiskException.class, disk::sync);
+        DiskException failure = assertThrows(DiskException.class, disk::sync);
+        assertTrue(InjectedException.causes(failure.getCause()), "callers often throw the cause in its place");
         assertEquals(0, disk.syncedCount());
         disk.sync();
         disk.fault(DiskError.WRITE);

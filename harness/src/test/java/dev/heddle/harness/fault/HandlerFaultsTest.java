@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.disk.Disk;
+import dev.heddle.harness.disk.NodeDisk;
 import dev.heddle.harness.disk.TornRecord;
+import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Divergence;
@@ -17,7 +18,6 @@ import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.toy.ToyTask;
 import dev.heddle.harness.toy.ToyTimer;
-import dev.heddle.harness.world.InjectedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class HandlerFaultsTest {
     private static final String DELIVER = "deliver n1 -> n2 a #1";
 
     private final Bench bench = Bench.up(2, NetworkKind.FIFO);
-    private final Disk disk = bench.node("n2").disk();
+    private final NodeDisk disk = bench.node("n2").disk();
 
     /** Makes two synced writes, with sends before, between and after. Its cleanup must have no effect after a crash. */
     private void persist() {
@@ -69,7 +69,7 @@ class HandlerFaultsTest {
         assertEquals(between ? List.of(BEFORE) : List.of(BEFORE), bench.deliverable());
         assertEquals(between ? 2 : 1, bench.world.channel("n2", "n1").size());
         assertEquals(0, bench.world.timerCount() + bench.world.ready().size());
-        assertNull(bench.world.failure());
+        assertNull(bench.world.cluster().failure());
         assertEquals(List.of("stop n2"), bench.log);
         assertEquals(1, bench.world.acted());
         assertTrue(bench.follow("recover n2"));
@@ -126,7 +126,7 @@ class HandlerFaultsTest {
         assertEquals(line, bench.last());
         assertFalse(bench.world.faultFree());
         assertEquals(List.of(InjectedException.class), thrown);
-        assertNull(bench.world.failure(), "the target is not to blame");
+        assertNull(bench.world.cluster().failure(), "the target is not to blame");
         assertTrue(bench.follow("deliver n1 -> n2 b #1"));
         assertEquals("b", thrown.get(1));
     }

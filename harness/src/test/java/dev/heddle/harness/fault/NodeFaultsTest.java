@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskException;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Node;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,9 +45,9 @@ class NodeFaultsTest {
         } catch (DiskException e) {
             bench.world.port().failed(new Failure(1, "n2", new IllegalStateException("cannot go on", e)));
         }
-        assertNull(bench.world.failure());
+        assertNull(bench.world.cluster().failure());
         bench.world.port().failed(new Failure(1, "n2", new IllegalStateException("its own")));
-        assertEquals("its own", bench.world.failure().cause().getMessage());
+        assertEquals("its own", bench.world.cluster().failure().cause().getMessage());
     }
 
     @Test
@@ -175,7 +175,7 @@ class NodeFaultsTest {
             assertFalse(Faults.of(network).contains(ThrowFault.KIND));
         }
         assertEquals(
-                List.of("crash", "recover", "partition", "sever", "reset", "exception", "storage", "skew",
+                List.of("crash", "partition", "sever", "reset", "exception", "storage", "skew",
                         "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }

@@ -6,18 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.NastyTexts;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.At;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Postpone;
-import dev.heddle.harness.world.Preempt;
-import dev.heddle.harness.world.Run;
-import dev.heddle.harness.world.StepId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -181,7 +181,7 @@ class VocabularyTest {
     void aLongWordIsCutInTheError() {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse("x".repeat(100_000)))
-                .getMessage();
+                        .getMessage();
         assertTrue(message.length() < 400, message);
     }
 }

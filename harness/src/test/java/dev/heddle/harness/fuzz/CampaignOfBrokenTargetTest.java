@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fuzz.CampaignResult.Ending;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.NodeRandom;
@@ -17,8 +19,6 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;

@@ -17,6 +17,7 @@ import dev.heddle.harness.toy.ToyTarget;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ class CampaignTest {
 
     @ParameterizedTest
     @MethodSource("strategies")
+    @Tag("long")
     void everyStrategyFindsTheSameBytesWithAnyNumberOfJobs(StrategyFactory strategy) {
         ToyTarget rare = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
             if (node.incarnation() == 4) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fuzz.ThreadSample.Activity;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
@@ -13,7 +14,6 @@ import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.PartitionFault;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
@@ -20,7 +21,6 @@ import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ class NumberedExecutionTest {
     void noTwoGeneratorsOfAnExecutionCoincide(long seed) {
         NumberedExecution execution = new NumberedExecution(seed, 0);
         List<Long> first = Stream.concat(
-                        Stream.of(execution.rng()), Stream.of(NumberedExecution.Part.values()).map(execution::rng))
+                Stream.of(execution.rng()), Stream.of(NumberedExecution.Part.values()).map(execution::rng))
                 .map(Rng::nextLong).toList();
         assertEquals(first.size(), Set.copyOf(first).size());
     }

@@ -88,7 +88,7 @@ class PreemptionTest {
                 deliver c1 -> n1 add #3
                 """, List.of());
         assertEquals(List.of("deliver c1 -> n1 add #1", "deliver c1 -> n1 add #2",
-                        "  submit n1 resume at Counter.java:7#1", "deliver c1 -> n1 add #3"),
+                "  submit n1 resume at Counter.java:7#1", "deliver c1 -> n1 add #3"),
                 trace.stream().filter(line -> line.matches("deliver.*|  submit n1 resume.*")).toList());
     }
 

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -19,8 +21,6 @@ import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.LogLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -175,8 +175,8 @@ class ReplayerTest {
     void aNodeThatTheTargetDoesNotHaveIsNamed(String line) {
         Schedule schedule = Script.schedule("boot n1\n" + line + "\n");
         String message = assertThrows(
-                        IllegalArgumentException.class,
-                        () -> Replayer.checkNames(schedule, List.of("n1", "n2", "n3")))
+                IllegalArgumentException.class,
+                () -> Replayer.checkNames(schedule, List.of("n1", "n2", "n3")))
                 .getMessage();
         assertTrue(message.startsWith("event 2: unknown node 'n4' (known nodes: n1, n2, n3)"), message);
     }
@@ -185,7 +185,7 @@ class ReplayerTest {
     void theStepInWhichTheScenarioFailsIsRecordedWithItsLog() {
         ToyTarget target = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
             if (node.index() == 1) {
-                world.log().add(node.endpoint(), "ERROR", "no database");
+                world.log().addFrom(node.endpoint(), "ERROR", "no database");
                 throw HookError.threw("the start of n2", new IllegalStateException());
             }
         });

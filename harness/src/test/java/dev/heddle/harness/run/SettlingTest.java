@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.DiskError;
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
@@ -25,8 +27,6 @@ import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyLiveness;
 import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.toy.ToyTask;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ class SettlingTest {
 
     private List<String> events() {
         return trace.subList(trace.stream().filter(line -> line.startsWith("settle")).mapToInt(trace::indexOf).sum(),
-                        trace.size()).stream()
+                trace.size()).stream()
                 .filter(line -> line.matches("  [a-z].*"))
                 .map(String::strip)
                 .toList();
@@ -71,28 +71,28 @@ class SettlingTest {
                 """));
         assertEquals(
                 """
-                settle 1s
-                  recover n2
-                    n2 up: false -> true
-                    n2 leader: false
-                    n2 votedFor: -
-                    n2 votes: []
-                    n2 notes: 0
-                    n2 luck: f96af57d00ef4107
-                    arm n2 claim #2
-                  boot n3
-                    n3 up: true
-                    n3 leader: false
-                    n3 votedFor: -
-                    n3 votes: []
-                    n3 notes: 0
-                    n3 luck: 4de2b22201e91abc
-                    arm n3 claim #1
-                  command c0 -> n1 put probe 0
-                    send c0 -> n1 put probe 0 #1
-                  deliver c0 -> n1 put probe 0 #1
-                    answer n1 -> c0 no leader: put probe 0
-                """,
+                        settle 1s
+                          recover n2
+                            n2 up: false -> true
+                            n2 leader: false
+                            n2 votedFor: -
+                            n2 votes: []
+                            n2 notes: 0
+                            n2 luck: f96af57d00ef4107
+                            arm n2 claim #2
+                          boot n3
+                            n3 up: true
+                            n3 leader: false
+                            n3 votedFor: -
+                            n3 votes: []
+                            n3 notes: 0
+                            n3 luck: 4de2b22201e91abc
+                            arm n3 claim #1
+                          command c0 -> n1 put probe 0
+                            send c0 -> n1 put probe 0 #1
+                          deliver c0 -> n1 put probe 0 #1
+                            answer n1 -> c0 no leader: put probe 0
+                        """,
                 String.join("\n", trace.subList(trace.indexOf("settle 1s"), trace.size())) + "\n");
         assertEquals(0, world.network().cuts());
         assertEquals(0, world.node("n1").skewNanos());
@@ -107,8 +107,8 @@ class SettlingTest {
                 settle 1s
                 """);
         assertEquals(1, world.network().cuts());
-        assertFalse(world.connected(0, 1));
-        assertTrue(world.connected(1, 0));
+        assertFalse(world.cluster().connected(0, 1));
+        assertTrue(world.cluster().connected(1, 0));
     }
 
     @Test

@@ -45,7 +45,9 @@ class ObjectTextTest {
 
     static final class Tick {}
 
-    enum Color { RED }
+    enum Color {
+        RED
+    }
 
     record Left(Object item) {}
 

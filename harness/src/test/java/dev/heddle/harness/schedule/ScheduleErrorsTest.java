@@ -24,7 +24,7 @@ class ScheduleErrorsTest {
     private static void refused(String text, String start) {
         String message =
                 assertThrows(ScheduleException.class, () -> ScheduleFormat.parse(text, "a.schedule", Faults.VOCABULARY))
-                .getMessage();
+                        .getMessage();
         assertTrue(message.startsWith("a.schedule:" + start), message);
         assertEquals(1, message.lines().count(), message);
     }

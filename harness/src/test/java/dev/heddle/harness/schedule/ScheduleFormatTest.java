@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Run;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.heddle.harness.strategy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.world.Response;
 import org.junit.jupiter.api.Test;
 
 class CommandMoveTest {

@@ -3,18 +3,17 @@ package dev.heddle.harness.strategy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.PartitionFault;
-import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.fault.Reset;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.At;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,7 @@ class FewFaultsTest {
 
     @Test
     void anExecutionHasTwoToFourFaultsAndOnlyTheEnabledRepairs() {
-        List<List<Event>> executions = executions(settings(Map.of(), Crash.KIND), LIMITS);
+        List<List<Event>> executions = executions(settings(Map.of("recover", 0.0), Crash.KIND), LIMITS);
 
         assertEquals(Set.of(2, 3, 4), executions.stream().map(List::size).collect(Collectors.toSet()));
         assertTrue(executions.stream().flatMap(List::stream).allMatch(event -> At.plain(event) instanceof Crash));
@@ -72,17 +71,18 @@ class FewFaultsTest {
 
     @Test
     void healingOneFaultLeavesTheOthers() {
-        assertTrue(executions(settings(Map.of(), PartitionFault.KIND), LIMITS).stream().anyMatch(events ->
-                IntStream.range(3, events.size()).anyMatch(i -> events.get(i - 1).ends(events.get(0))
-                        && events.get(i).atNanos() == events.get(i - 1).atNanos()
-                        && At.plain(events.get(i)).equals(At.plain(events.get(0))))));
+        assertTrue(executions(settings(Map.of(), PartitionFault.KIND), LIMITS).stream()
+                .anyMatch(events -> IntStream.range(3, events.size())
+                        .anyMatch(i -> events.get(i - 1).ends(events.get(0))
+                                && events.get(i).atNanos() == events.get(i - 1).atNanos()
+                                && At.plain(events.get(i)).equals(At.plain(events.get(0))))));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {10, 600})
     void theFaultsSpreadOverTheWholeTimeAndNoFurther(int seconds) {
         Limits limits = Limits.ofTime(Duration.ofSeconds(seconds));
-        long last = executions(settings(Map.of(), Crash.KIND, Recover.KIND), limits).stream().flatMap(List::stream)
+        long last = executions(settings(Map.of(), Crash.KIND), limits).stream().flatMap(List::stream)
                 .mapToLong(Event::atNanos).max().orElseThrow();
 
         assertTrue(last > limits.nanos() / 2 && last < limits.nanos(), last + " ns");
@@ -90,12 +90,12 @@ class FewFaultsTest {
 
     @Test
     void theUsersWeightOfASeriousFaultDecidesAlone() {
-        assertEquals(List.of(), executions(settings(Map.of("recover", 1.0), Crash.KIND, Recover.KIND), LIMITS));
+        assertEquals(List.of(), executions(settings(Map.of("recover", 1.0), Crash.KIND), LIMITS));
     }
 
     @Test
     void theOtherStrategyKeepsTheMinorFaults() {
-        FuzzSettings settings = settings(Map.of(), Crash.KIND, Recover.KIND, Reset.KIND);
+        FuzzSettings settings = settings(Map.of(), Crash.KIND, Reset.KIND);
         FewFaults few = IntStream.range(0, 20)
                 .mapToObj(seed -> FewFaults.draw(settings, REACTION, LIMITS, new Rng(seed)))
                 .flatMap(Optional::stream).findFirst().orElseThrow();

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Pending;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -2,10 +2,10 @@ package dev.heddle.harness.strategy;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package dev.heddle.harness.strategy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fault.Sever;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
-import dev.heddle.harness.world.Action;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +21,8 @@ class MoveTest {
 
     private static Move move(String name) {
         return Stream.concat(
-                        Stream.of(Moves.DELIVER, Moves.TIMER, Moves.TASK),
-                        Faults.ALL.stream().flatMap(kind -> kind.moves().stream()))
+                Stream.of(Moves.DELIVER, Moves.TIMER, Moves.TASK),
+                Faults.ALL.stream().flatMap(kind -> kind.moves().stream()))
                 .filter(move -> move.name().equals(name))
                 .findFirst()
                 .orElseThrow();

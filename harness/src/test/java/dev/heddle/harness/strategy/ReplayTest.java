@@ -3,11 +3,11 @@ package dev.heddle.harness.strategy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.Script;
-import dev.heddle.harness.world.Action;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

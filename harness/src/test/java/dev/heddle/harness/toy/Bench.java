@@ -1,5 +1,10 @@
 package dev.heddle.harness.toy;
 
+import dev.heddle.harness.delivery.Channel;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Drop;
@@ -8,15 +13,10 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.PartitionFault;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Channel;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;

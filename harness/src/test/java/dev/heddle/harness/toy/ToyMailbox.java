@@ -1,6 +1,6 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.world.Pending;
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.world.Port;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,14 +1,14 @@
 package dev.heddle.harness.toy;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.disk.DiskException;
 import dev.heddle.harness.disk.TornRecord;
+import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.InjectedException;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.Port;
-import dev.heddle.harness.world.Response;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.TreeSet;

@@ -1,9 +1,9 @@
 package dev.heddle.harness.toy;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 

@@ -1,5 +1,6 @@
 package dev.heddle.harness.toy;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
@@ -9,7 +10,6 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Workload;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import java.time.Duration;

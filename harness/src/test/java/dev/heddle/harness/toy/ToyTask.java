@@ -1,7 +1,7 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Task;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Task;
 
 /** A task with a name and a body. */
 public final class ToyTask extends Task {

@@ -1,11 +1,11 @@
 package dev.heddle.harness.toy;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.disk.PowerLoss;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.ExecutionThreads.Waiter;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.Resumption;
+import dev.heddle.harness.thread.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;

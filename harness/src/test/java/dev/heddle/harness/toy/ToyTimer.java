@@ -1,7 +1,7 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Timer;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Timer;
 
 /** A timer with a name and a body. */
 public final class ToyTimer extends Timer {
@@ -28,7 +28,7 @@ public final class ToyTimer extends Timer {
     }
 
     @Override
-    protected boolean outlivesCancelling() {
+    public boolean outlivesCancelling() {
         return mailbox != null;
     }
 

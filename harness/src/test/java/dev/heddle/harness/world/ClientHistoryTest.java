@@ -2,11 +2,15 @@ package dev.heddle.harness.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.ClientEvent.Answered;
 import dev.heddle.harness.invariant.ClientEvent.Invoked;
-import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;

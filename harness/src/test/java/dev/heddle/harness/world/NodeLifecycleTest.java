@@ -8,6 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
@@ -93,7 +99,7 @@ class NodeLifecycleTest {
         assertEquals(List.of(), world.history().created());
         assertEquals(List.of(), world.history().responses());
         assertEquals(List.of(), world.ready());
-        assertNull(world.failure());
+        assertNull(world.cluster().failure());
     }
 
     @Test
@@ -149,10 +155,10 @@ class NodeLifecycleTest {
         });
         world.port().send(letter);
         bench.apply(letter);
-        assertSame(one, world.failure());
+        assertSame(one, world.cluster().failure());
         assertSame(first, world.uncontrolled());
         bench.cut("n1", "n2");
-        assertNull(world.failure());
+        assertNull(world.cluster().failure());
         assertSame(first, world.uncontrolled());
         world.reset(1);
         assertNull(world.uncontrolled());
@@ -163,7 +169,7 @@ class NodeLifecycleTest {
         bench.boot();
         Failure failure = new Failure(-1, "infrastructure", new IllegalStateException());
         world.port().failed(failure);
-        assertSame(failure, world.failure());
+        assertSame(failure, world.cluster().failure());
     }
 
     @Test
@@ -188,15 +194,15 @@ class NodeLifecycleTest {
             read.add(one);
             return one;
         };
-        assertSame(world.view(0), world.view(0));
-        assertEquals(List.of(world.view(0)), read);
+        assertSame(world.cluster().view(0), world.cluster().view(0));
+        assertEquals(List.of(world.cluster().view(0)), read);
         bench.apply(new Crash("n1"));
-        assertNull(world.view(0));
-        assertSame(world.view(1), read.get(1));
+        assertNull(world.cluster().view(0));
+        assertSame(world.cluster().view(1), read.get(1));
         bench.apply(new Recover("n1"));
-        assertSame(world.view(0), read.get(2));
+        assertSame(world.cluster().view(0), read.get(2));
         world.stopAll();
-        assertNull(world.view(0));
+        assertNull(world.cluster().view(0));
     }
 
     @Test

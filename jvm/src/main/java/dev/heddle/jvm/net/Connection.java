@@ -1,7 +1,7 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Node;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.Port;
 import java.net.InetSocketAddress;
 import java.net.SocketException;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.world.Node;
+import dev.heddle.harness.delivery.Node;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.world.Message;
+import dev.heddle.harness.delivery.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -14,7 +14,9 @@ final class Segment extends Message {
     private static final int MAX_LINE_BYTES = 300;
 
     /** The kinds of segment. */
-    enum Kind { CONNECT, ACCEPT, DATA, CLOSE, RESET }
+    enum Kind {
+        CONNECT, ACCEPT, DATA, CLOSE, RESET
+    }
 
     private final Kind kind;
     private final String httpLine;

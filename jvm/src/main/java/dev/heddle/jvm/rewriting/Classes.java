@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import dev.heddle.harness.library.SpecialCase;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,12 +60,13 @@ public final class Classes {
 
     /**
      * Returns the field that an instruction refers to, or null if its class is missing or has {@link Scope}
-     * {@code JDK}, {@code RUNTIME} or {@code FRAMEWORK}. The classes that {@link StaticFields#isListed} accepts count
+     * {@code JDK}, {@code RUNTIME} or {@code FRAMEWORK}. {@link SpecialCase#STATICS_OF_EACH_PROCESS} count
      * as libraries.
      */
     Declared field(FieldInsnNode instruction) {
         String name = instruction.owner;
-        while (name != null && (scope(name).compareTo(Scope.LIBRARY) >= 0 || StaticFields.isListed(name))) {
+        while (name != null
+                && (scope(name).compareTo(Scope.LIBRARY) >= 0 || SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(name))) {
             ClassNode type = outline(name);
             if (type == null) {
                 return null;

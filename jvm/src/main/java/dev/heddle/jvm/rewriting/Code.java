@@ -30,10 +30,7 @@ final class Code implements Opcodes {
 
     private Code() {}
 
-    /**
-     * Parses a class of any version. ASM refuses versions that are newer than itself, and the dependencies of a user's
-     * project may select an old ASM.
-     */
+    /** Parses a class of any version. ASM refuses versions that are newer than itself, such as those of a new JDK. */
     static ClassNode read(byte[] bytes, int options) {
         ClassNode type = new ClassNode();
         reader(bytes).accept(type, options);

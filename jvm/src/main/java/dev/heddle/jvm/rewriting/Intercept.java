@@ -16,7 +16,9 @@ public final class Intercept {
     private Intercept() {}
 
     /** The classes in which calls are intercepted. */
-    public enum Callers { ALL, JDK, CODE_UNDER_TEST }
+    public enum Callers {
+        ALL, JDK, CODE_UNDER_TEST
+    }
 
     /** Replaces calls and method references. The method runs on every thread, and may make the original call. */
     @Retention(RetentionPolicy.RUNTIME)

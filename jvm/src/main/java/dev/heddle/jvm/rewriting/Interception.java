@@ -16,7 +16,9 @@ import org.objectweb.asm.Type;
 record Interception(
         Kind kind, String owner, String name, Method handler, Method guard, Intercept.Callers callers,
         String required) {
-    enum Kind { CALL, BEFORE_CALL, BODY, BEFORE_BODY, VALUES, READ }
+    enum Kind {
+        CALL, BEFORE_CALL, BODY, BEFORE_BODY, VALUES, READ
+    }
 
     /**
      * Returns the interceptions that the methods of a class declare.

@@ -42,6 +42,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "java/util/TimerTask", "java/util/TimerThread", "java/util/TreeMap", "java/util/WeakHashMap",
             "sun/util/locale/provider/CalendarProviderImpl");
 
+    private static volatile JdkRewriter installed;
+
     private final Handlers handlers;
     private final CallSites callSites;
     /** The classes that declare an intercepted method or field. */
@@ -65,7 +67,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      *
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
-    public static JdkRewriter install(Instrumentation jvm, Handlers handlers) {
+    public static void install(Instrumentation jvm, Handlers handlers) {
         Set<Method> called = new HashSet<>(
                 List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR), handlers.get(Handlers.Fixed.CAUGHT)));
         for (Interception one : handlers.all()) {
@@ -77,10 +79,22 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             if (Forwarding.connectBridge(called)) {
                 rewriter.rewriteLoadedClasses(jvm);
             }
-            return rewriter;
+            installed = rewriter;
         } catch (ReflectiveOperationException | UnmodifiableClassException e) {
             throw new IllegalStateException("cannot rewrite the classes of this JDK: " + e, e);
         }
+    }
+
+    public static boolean isInstalled() {
+        return installed != null;
+    }
+
+    /** Throws an {@link IllegalStateException} unless all loaded classes of the JDK have been rewritten. */
+    public static void requireInstalled() {
+        if (installed == null) {
+            throw new IllegalStateException("Heddle's agent is not installed");
+        }
+        installed.requireAllRewritten();
     }
 
     void rewriteLoadedClasses(Instrumentation jvm) throws UnmodifiableClassException {
@@ -109,6 +123,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * Links a class without initializing it. If another thread links a class while it is retransformed, the JVM passes
      * on invalid bytecode and may abort (JDK-8277444).
      */
+    @SuppressWarnings("ReturnValueIgnored")
     private static void link(Class<?> type) {
         type.getConstructors();
     }
@@ -132,7 +147,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      *
      * @throws IllegalStateException with the name of a class that was not
      */
-    public void requireAllRewritten() {
+    void requireAllRewritten() {
         if (failure != null) {
             throw failure;
         }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import dev.heddle.harness.library.SpecialCase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,10 +21,6 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Marks the places at which a method can be preempted, and the places at which it may be waiting in a loop. */
 final class PreemptionPoints implements Opcodes {
-    private static final List<String> CONCURRENT =
-            List.of("java/util/concurrent/", "scala/concurrent/", "scala/collection/concurrent/");
-    /** The classes within {@link #CONCURRENT} that only describe a time, and so are not concurrent. */
-    private static final List<String> VALUES = List.of("java/util/concurrent/TimeUnit", "scala/concurrent/duration/");
     private static final Pattern COLLECTION = Pattern.compile(
             "java/util/\\w*(Map|Set|List|Queue|Deque|Collection)|scala/collection/mutable/.*");
     private static final Set<String> POLLED =
@@ -128,6 +125,6 @@ final class PreemptionPoints implements Opcodes {
     }
 
     private static boolean isConcurrent(String owner) {
-        return CONCURRENT.stream().anyMatch(owner::startsWith) && VALUES.stream().noneMatch(owner::startsWith);
+        return SpecialCase.CONCURRENT.appliesTo(owner) && !SpecialCase.TIME_VALUE.appliesTo(owner);
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import dev.heddle.harness.library.SpecialCase;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
@@ -49,19 +50,12 @@ public final class StaticFields implements Opcodes {
     }
 
     /**
-     * Returns true for a class of a runtime whose static fields belong to a process, unlike those of the rest of the
-     * runtime.
-     */
-    static boolean isListed(String name) {
-        return name.equals("scala/util/Random$");
-    }
-
-    /**
      * Returns true if each process has its own copy of a class's static fields. The constants of an enum have to stay
      * identical, and the fields of an interface cannot be assigned.
      */
     boolean arePerProcess(ClassNode type) {
-        boolean eligible = classes.scope(type.name).compareTo(Scope.LIBRARY) >= 0 || isListed(type.name);
+        boolean eligible = classes.scope(type.name).compareTo(Scope.LIBRARY) >= 0
+                || SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(type.name);
         return eligible && (type.access & (ACC_ENUM | ACC_INTERFACE | ACC_SYNTHETIC)) == 0
                 && (initializer(type) != null || !variables(type).isEmpty());
     }

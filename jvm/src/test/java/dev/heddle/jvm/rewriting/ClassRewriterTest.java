@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.heddle.jvm.Agent;
+import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.testing.RewritingLoader;
 import dev.heddle.jvm.testing.Simulation;
 import java.lang.reflect.Method;

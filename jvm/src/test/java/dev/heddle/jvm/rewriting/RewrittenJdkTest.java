@@ -2,8 +2,8 @@ package dev.heddle.jvm.rewriting;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.Agent;
-import dev.heddle.jvm.AgentJar;
+import dev.heddle.jvm.agent.Agent;
+import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;

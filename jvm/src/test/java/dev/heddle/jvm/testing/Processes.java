@@ -1,10 +1,10 @@
 package dev.heddle.jvm.testing;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedJvm;

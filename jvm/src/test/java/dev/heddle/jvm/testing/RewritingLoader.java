@@ -1,8 +1,8 @@
 package dev.heddle.jvm.testing;
 
-import dev.heddle.jvm.Agent;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.Classes;
 import dev.heddle.jvm.rewriting.Scope;

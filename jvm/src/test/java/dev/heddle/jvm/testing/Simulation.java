@@ -115,7 +115,7 @@ public final class Simulation implements Target {
     /** Adds a line to the story. */
     public static void note(Object text) {
         SimulatedThread thread = SimulatedThread.current();
-        thread.process().jvm().port().log().add(thread.owner(), Story.NOTE, String.valueOf(text));
+        thread.process().jvm().port().log().addFrom(thread.owner(), Story.NOTE, String.valueOf(text));
     }
 
     /** Adds a line to the story that ends with the virtual time, in whole seconds. */

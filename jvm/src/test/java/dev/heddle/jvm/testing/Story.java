@@ -1,10 +1,10 @@
 package dev.heddle.jvm.testing;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.run.StepListener;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.LogLine;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,15 +27,15 @@ final class Story implements StepListener {
         if (withSteps) {
             lines.add(world.nowNanos() - World.EPOCH_NANOS + " " + action.toEvent().line());
         }
-        if (world.deadlock() != null && world.deadlock() != deadlock) {
-            deadlock = world.deadlock();
+        if (world.cluster().deadlock() != null && world.cluster().deadlock() != deadlock) {
+            deadlock = world.cluster().deadlock();
             lines.add("deadlock: " + deadlock.description());
         }
         for (LogLine line : world.log().lines()) {
             lines.add(line.level().equals(NOTE) ? line.text() : line.source() + " " + line.level() + " " + line.text());
         }
-        if (world.failure() != null && world.failure() != failure) {
-            failure = world.failure();
+        if (world.cluster().failure() != null && world.cluster().failure() != failure) {
+            failure = world.cluster().failure();
             lines.add("uncaught in " + failure.actor() + ": " + failure.cause());
         }
     }

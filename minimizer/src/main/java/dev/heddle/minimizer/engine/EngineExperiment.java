@@ -1,5 +1,8 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.run.Coordinator;
@@ -12,9 +15,6 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;

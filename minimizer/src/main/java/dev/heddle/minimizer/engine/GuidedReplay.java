@@ -1,14 +1,14 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.delivery.Channel;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Channel;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Match;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Pending;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
@@ -11,7 +12,6 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.minimizer.explanation.Explanation;
 import java.util.Collection;
 import java.util.List;

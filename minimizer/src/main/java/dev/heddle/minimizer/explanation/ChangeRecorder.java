@@ -1,12 +1,12 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.world.Action;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ final class ChangeRecorder implements StepListener {
     public void stepped(Action action, World world) {
         recorder.stepped(action, world);
         if (world.acted() >= 0) {
-            monitor.readings(world).forEach((name, value) -> {
+            monitor.readings(world.cluster()).forEach((name, value) -> {
                 String before = values.put(name, value);
                 if (before != null && !before.equals(value)) {
                     read.add(new Change(step, "", name, before, value));

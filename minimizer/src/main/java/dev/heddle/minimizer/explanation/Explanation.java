@@ -1,7 +1,10 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.run.Replayer;
@@ -13,9 +16,6 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.LogLine;
-import dev.heddle.harness.world.Preempt;
-import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -178,8 +178,8 @@ public final class Explanation {
         boolean inKinds = !words.effects(wrong).equals(words.effects(other));
         UnaryOperator<String> shown = inKinds ? EventShape::kind : UnaryOperator.identity();
         return Optional.of(new FirstDifference(
-                        number, happening, bug, false, words.effects(wrong, shown), words.effects(other, shown),
-                        state(other)))
+                number, happening, bug, false, words.effects(wrong, shown), words.effects(other, shown),
+                state(other)))
                 .filter(first -> !first.with().equals(first.without()));
     }
 

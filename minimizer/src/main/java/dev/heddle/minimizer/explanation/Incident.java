@@ -1,10 +1,14 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.Replayer;
@@ -13,10 +17,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.LogLine;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * that led to the exception, or if its message from another node led to the violation. If there are too many lines,
  * rare changes are preferred to frequent ones.
  */
-public final class Incident {
+final class Incident {
 
     private static final int MAX_LINES = 15;
     private static final int MAX_INTERVENTIONS = 8;
@@ -62,7 +62,9 @@ public final class Incident {
     private static final int PERIODIC = 5;
 
     /** The reasons to include a fact, the strongest first. */
-    private enum Reason { INTERVENTION, EXCEPTION, LAST_CHANGE, CULPRIT, EARLIER_CHANGE, EFFECT, ANSWER, WARNING }
+    private enum Reason {
+        INTERVENTION, EXCEPTION, LAST_CHANGE, CULPRIT, EARLIER_CHANGE, EFFECT, ANSWER, WARNING
+    }
 
     /** @param rivals the number of changes of the same field; a fact with fewer is preferred */
     private record Fact(int step, String text, Reason reason, long rivals) {}
@@ -153,15 +155,15 @@ public final class Incident {
         Predicate<Change> decisive = change -> isNamedByViolation(change) || last.containsValue(change)
                 && (change.node().isEmpty() || counts.get(change.name()) < MAX_LINES);
         Predicate<Change> rare = change -> change.node().isEmpty() && counts.get(change.name()) <= FEW_CHANGES;
-        changes.stream().filter(decisive.or(rare).or(change -> !usual.contains(signature(change)))).forEach(change ->
-                groups.computeIfAbsent(List.of(rare.test(change) ? -change.step() : period[change.step()],
+        changes.stream().filter(decisive.or(rare).or(change -> !usual.contains(signature(change)))).forEach(
+                change -> groups.computeIfAbsent(List.of(rare.test(change) ? -change.step() : period[change.step()],
                         change.name(), change.words()), key -> new ArrayList<>()).add(change));
         for (List<Change> group : groups.values()) {
             Change first = group.get(0);
             String nodes = group.stream().map(Change::node).distinct().sorted().collect(Collectors.joining(", "));
             Reason reason = group.stream().anyMatch(decisive) ? Reason.LAST_CHANGE
                     : rare.test(first) ? Reason.EARLIER_CHANGE
-                    : Reason.EFFECT;
+                            : Reason.EFFECT;
             facts.add(new Fact(first.step(), (nodes + " " + first.name()).strip() + ": " + first.words(), reason,
                     counts.get(first.name())));
         }
@@ -246,8 +248,8 @@ public final class Incident {
             steps.get(step).output().answers().forEach(answer -> facts.add(new Fact(step,
                     Event.nodeOf(answer.from()) + " answers " + answer.client() + ": " + answer.text(),
                     Reason.ANSWER, 0)));
-            warnings(steps.get(step)).filter(line -> told.add(shape(line))).forEach(line ->
-                    facts.add(new Fact(step, line.source() + " logs: " + firstSentence(line), Reason.WARNING, 0)));
+            warnings(steps.get(step)).filter(line -> told.add(shape(line))).forEach(line -> facts
+                    .add(new Fact(step, line.source() + " logs: " + firstSentence(line), Reason.WARNING, 0)));
         }
     }
 

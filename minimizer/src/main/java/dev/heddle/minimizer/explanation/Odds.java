@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.run.Replayer;
@@ -9,7 +10,6 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.At;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,9 +55,9 @@ public record Odds(int reruns, List<Moment> moments, List<String> windows) {
             certain--;
         }
         return Stream.concat(Stream.of(certain == moments.size()
-                        ? "With other latencies, the failure is not certain before the last step."
-                        : "With other latencies after step " + moments.get(certain).step + ", all " + reruns
-                                + " reruns fail."),
+                ? "With other latencies, the failure is not certain before the last step."
+                : "With other latencies after step " + moments.get(certain).step + ", all " + reruns
+                        + " reruns fail."),
                 windows.stream()).toList();
     }
 
@@ -99,8 +99,9 @@ public record Odds(int reruns, List<Moment> moments, List<String> windows) {
 
         private long failuresWith(List<Event> events) {
             Header header = schedule.header();
-            return IntStream.range(0, reruns).filter(seed ->
-                    fails(new Schedule(header.withSeed(header.seed() + seed), events), StepListener.NONE)).count();
+            return IntStream.range(0, reruns).filter(
+                    seed -> fails(new Schedule(header.withSeed(header.seed() + seed), events), StepListener.NONE))
+                    .count();
         }
 
         private boolean fails(Schedule variant, StepListener listener) {

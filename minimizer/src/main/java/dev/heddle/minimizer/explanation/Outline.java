@@ -1,15 +1,15 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Preempt;
-import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,5 +1,9 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.NodeChange.FieldChange;
@@ -7,10 +11,6 @@ import dev.heddle.harness.run.NodeState.DiskUse;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Run;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,8 +49,8 @@ final class StepWords {
     String effects(StepRecord step, UnaryOperator<String> shown) {
         List<String> effects = new ArrayList<>();
         if (step.node() != null) {
-            step.node().fields().stream().filter(FieldChange::replaced).forEach(change ->
-                    effects.add(change.field() + " " + Excerpt.ofChange(change.before(), change.after())));
+            step.node().fields().stream().filter(FieldChange::replaced).forEach(
+                    change -> effects.add(change.field() + " " + Excerpt.ofChange(change.before(), change.after())));
             String disk = crashing.contains(step.nodeName()) ? disk(step.node()) : "";
             if (!disk.isEmpty()) {
                 effects.add(disk);

@@ -1,9 +1,9 @@
 package dev.heddle.minimizer.pass;
 
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.At;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;

@@ -1,6 +1,6 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Move;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Plan;
@@ -22,7 +22,7 @@ public final class Passes {
      *
      * @param faults the kinds that may be inserted if that makes an execution shorter
      */
-    public static Function<Execution, Plan> all(Set<FaultKind> faults) {
+    public static Function<Execution, Plan> all(Set<Move> faults) {
         return start -> start.schedule().header().timing().simulated() ? timed(start) : untimed(faults, start);
     }
 
@@ -36,7 +36,7 @@ public final class Passes {
                 new Retime());
     }
 
-    private static Plan untimed(Set<FaultKind> faults, Execution start) {
+    private static Plan untimed(Set<Move> faults, Execution start) {
         Pass singles = new Singles();
         return new Plan(
                 List.of(new NoFairEnd(), new CausalCut(), new FewerNodes(), new Externals(),

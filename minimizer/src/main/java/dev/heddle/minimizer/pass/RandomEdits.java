@@ -1,6 +1,6 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
@@ -21,10 +21,10 @@ final class RandomEdits implements Mutation {
     /** The probability that an inserted event is a fault, if faults are allowed. */
     private static final double FAULT = 0.15;
 
-    private final Set<FaultKind> faults;
+    private final Set<Move> faults;
 
     /** @param faults the kinds that may be inserted */
-    RandomEdits(Set<FaultKind> faults) {
+    RandomEdits(Set<Move> faults) {
         this.faults = Set.copyOf(faults);
     }
 

@@ -1,10 +1,10 @@
 package dev.heddle.minimizer.pass;
 
+import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.Deliver;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;

@@ -1,11 +1,11 @@
 package dev.heddle.minimizer.pass;
 
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.world.At;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;

@@ -1,8 +1,8 @@
 package dev.heddle.minimizer.pass;
 
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.world.At;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;

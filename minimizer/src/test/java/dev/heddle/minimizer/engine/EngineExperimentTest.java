@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
@@ -15,8 +17,6 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
@@ -219,7 +219,7 @@ class EngineExperimentTest {
         assertEquals(2, smallest.header().nodes());
         // Reaching a sum of ten takes at least two commands to one node and the messages that it sends.
         assertEquals(List.of(
-                        "boot n1", "boot n2", "command c1 -> n1 add 4", "deliver c1 -> n1 add 4 #1"),
+                "boot n1", "boot n2", "command c1 -> n1 add 4", "deliver c1 -> n1 add 4 #1"),
                 smallest.events().subList(0, 4).stream().map(Event::line).toList());
         assertNotNull(run(Matching.EQUAL, smallest));
         assertTrue(smallest.deliveries() <= 6, smallest.toString());
@@ -228,11 +228,11 @@ class EngineExperimentTest {
     @Test
     void prefersOneClientEvenIfItRepeatsACommand() {
         Schedule smallest = minimizer(1, 500).run(schedule(2, "boot n1", "boot n2", "command c2 -> n1 add 5",
-                        "deliver c2 -> n1 add 5 #1", "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #1"))
+                "deliver c2 -> n1 add 5 #1", "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #1"))
                 .execution().schedule();
 
         assertEquals(List.of("boot n1", "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #1",
-                        "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #2"),
+                "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #2"),
                 smallest.events().stream().map(Event::line).toList());
     }
 
@@ -249,8 +249,8 @@ class EngineExperimentTest {
     @Test
     void unnecessaryEarlyExpiryBecomesAPlainFiring() {
         Execution smallest = minimizer(1, 500).run(schedule(2, "boot n1", "boot n2", "command c1 -> n1 later 6",
-                        "command c2 -> n1 add 4", "deliver c1 -> n1 later 6 #1", "expire n1 late #1",
-                        "deliver c2 -> n1 add 4 #1", "fire n1 late #1"))
+                "command c2 -> n1 add 4", "deliver c1 -> n1 later 6 #1", "expire n1 late #1",
+                "deliver c2 -> n1 add 4 #1", "fire n1 late #1"))
                 .execution();
 
         assertEquals(List.of(), smallest.events().stream().filter(event -> event instanceof Arrive).toList());

@@ -1,18 +1,18 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Resumption;
+import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.ExecutionThreads.Waiter;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Resumption;
+import dev.heddle.harness.thread.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.TargetSystem;
-import dev.heddle.harness.world.Task;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;

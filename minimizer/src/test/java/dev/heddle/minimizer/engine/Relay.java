@@ -1,18 +1,18 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.world.Endpoint;
-import dev.heddle.harness.world.Message;
-import dev.heddle.harness.world.Node;
-import dev.heddle.harness.world.Response;
 import dev.heddle.harness.world.TargetSystem;
-import dev.heddle.harness.world.Timer;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.stream.IntStream;

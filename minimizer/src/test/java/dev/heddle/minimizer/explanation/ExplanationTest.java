@@ -23,11 +23,11 @@ class ExplanationTest {
     private static final Schedule SCHEDULE = new Schedule(
             Header.of("relay", 2, 1),
             Stream.of(
-                            "boot n1",
-                            "boot n2",
-                            "command c1 -> n1 add 4",
-                            "deliver c1 -> n1 add 4 #1",
-                            "deliver n1 -> n2 Sum{4} #1")
+                    "boot n1",
+                    "boot n2",
+                    "command c1 -> n1 add 4",
+                    "deliver c1 -> n1 add 4 #1",
+                    "deliver n1 -> n2 Sum{4} #1")
                     .<Event>map(Faults.VOCABULARY::parse)
                     .toList());
 
@@ -56,8 +56,8 @@ class ExplanationTest {
     @Test
     void describesStateLostInACrashOnRecovery() {
         List<Event> events = Stream.concat(
-                        SCHEDULE.events().stream(),
-                        Stream.of("crash n1", "recover n1").<Event>map(Faults.VOCABULARY::parse))
+                SCHEDULE.events().stream(),
+                Stream.of("crash n1", "recover n1").<Event>map(Faults.VOCABULARY::parse))
                 .toList();
         run(Relay.of(2, 100), new Schedule(SCHEDULE.header(), events), seen);
 
@@ -115,11 +115,11 @@ class ExplanationTest {
         run(Relay.of(2, 100), kept, seen);
         List<String> lines = account(seen.record(), Violation.of("limit", List.of("n1"), "")).lines();
         assertEquals(List.of(
-                        "4. n1 gets write1 from c1: writes 1 record, not synced.",
-                        "6. n1 gets write2 from c1: writes 1 record, not synced.",
-                        "8. n1 gets sync from c1: syncs 2 records.",
-                        "10. n1 gets write3 from c1: writes 1 record, not synced.",
-                        "11. n1 crashes: loses 1 record that was not synced."),
+                "4. n1 gets write1 from c1: writes 1 record, not synced.",
+                "6. n1 gets write2 from c1: writes 1 record, not synced.",
+                "8. n1 gets sync from c1: syncs 2 records.",
+                "10. n1 gets write3 from c1: writes 1 record, not synced.",
+                "11. n1 crashes: loses 1 record that was not synced."),
                 lines.stream().filter(line -> line.contains("record")).toList());
 
         ExecutionRecorder lives = new ExecutionRecorder();
@@ -139,8 +139,8 @@ class ExplanationTest {
     @Test
     void describesMessagesInFlightAfterANetworkFault() {
         List<Event> events = Stream.concat(
-                        SCHEDULE.events().subList(0, 4).stream(),
-                        Stream.<Event>of(Faults.VOCABULARY.parse("duplicate n1 -> n2 Sum{4} #1")))
+                SCHEDULE.events().subList(0, 4).stream(),
+                Stream.<Event>of(Faults.VOCABULARY.parse("duplicate n1 -> n2 Sum{4} #1")))
                 .toList();
         run(Relay.of(2, 100), new Schedule(SCHEDULE.header().withNetwork(NetworkKind.UDP), events), seen);
         assertEquals("5. Sum{4} from n1 to n2 is duplicated: now pending: Sum{4} to n2.",

@@ -2,16 +2,16 @@ package dev.heddle.minimizer.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.NodeState;
 import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.Run;
+import dev.heddle.harness.schedule.Event.Envelope;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,16 +1,16 @@
 package dev.heddle.report.export;
 
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Handover;
-import dev.heddle.harness.world.LogLine;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.report.DiagramStep;
 import dev.heddle.report.SpaceTime;

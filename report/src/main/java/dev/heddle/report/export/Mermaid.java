@@ -1,15 +1,15 @@
 package dev.heddle.report.export;
 
+import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.run.NodeChange.FieldChange;
-import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.world.Deliver;
 import dev.heddle.report.DiagramStep;
+import dev.heddle.report.SpaceTime;
 import dev.heddle.report.SpaceTime.Fate;
 import dev.heddle.report.SpaceTime.Lane;
-import dev.heddle.report.SpaceTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.report.page.CampaignPage;
 import dev.heddle.report.page.CampaignPage.Figure;
 import dev.heddle.report.page.CampaignPage.Form;
 import dev.heddle.report.page.CampaignPage.Kind;
-import dev.heddle.report.page.CampaignPage;
+import dev.heddle.report.page.GrowthChart;
 import dev.heddle.report.page.GrowthChart.Curve;
 import dev.heddle.report.page.GrowthChart.Point;
-import dev.heddle.report.page.GrowthChart;
 import dev.heddle.report.page.Section;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -51,8 +51,8 @@ final class Chromium implements AutoCloseable {
     static Chromium start() throws IOException {
         Path profile = Files.createTempDirectory("heddle-chromium-");
         Process process = new ProcessBuilder(executable(), "--headless=new", "--no-sandbox", "--disable-gpu",
-                        "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
-                        "--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank")
+                "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
+                "--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         BufferedReader reader =
@@ -61,7 +61,7 @@ final class Chromium implements AutoCloseable {
         while (line != null) {
             Matcher matcher = ADDRESS.matcher(line);
             if (matcher.find()) {
-                Thread rest = new Thread(() -> reader.lines().forEach(ignored -> { }));
+                Thread rest = new Thread(() -> reader.lines().forEach(ignored -> {}));
                 rest.setDaemon(true);
                 rest.start();
                 return new Chromium(process, profile, matcher.group(1));

@@ -20,8 +20,8 @@ class CampaignPageTest {
     @Test
     void violationsLinkToTheirPages() {
         String page = page(new Kind("election-safety", "n1 and n2", 12, "report.html", List.of(
-                        new Form("found", "20 deliveries", "found.schedule"),
-                        new Form("minimized", "7 deliveries", "minimized.schedule"))),
+                new Form("found", "20 deliveries", "found.schedule"),
+                new Form("minimized", "7 deliveries", "minimized.schedule"))),
                 new Kind("log-matching", "n3", 40, null, List.of(new Form("found", "80 deliveries", null))));
         assertTrue(page.contains("<h1>2 kinds of violation</h1>"), page);
         assertTrue(page.contains("<h2><a href=\"report.html\">election-safety</a></h2><p>n1 and n2</p>"), page);

@@ -20,7 +20,7 @@ class ReportPageTest {
     private static String page(String command) {
         SpaceTime execution = Courier.of(2)
                 .followed(NetworkKind.FIFO, "boot n1", "boot n2", "command c1 -> n1 " + command,
-                "deliver c1 -> n1 " + command + " #1");
+                        "deliver c1 -> n1 " + command + " #1");
         List<RecordedExecution> executions =
                 List.of(new RecordedExecution("found", execution, null, List.of("1. " + command)));
         return new ReportPage(executions, "replay it", "campaign.html").html();

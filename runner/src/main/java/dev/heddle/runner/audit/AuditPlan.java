@@ -2,6 +2,8 @@ package dev.heddle.runner.audit;
 
 import dev.heddle.harness.audit.Recording;
 import dev.heddle.harness.audit.RoundTrip;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Watchdog;
@@ -11,8 +13,6 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.StrategyFactory;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;

@@ -1,7 +1,7 @@
 package dev.heddle.runner.check;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -24,7 +24,7 @@ record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario 
         }
         try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {
             verdict.announce(name + ": ", loaded.judge(source -> {
-                ResolvedTarget target = Check.open(source, header);
+                ResolvedTarget target = CheckSettings.open(source, header);
                 log.begins("replaying " + name);
                 return new ScheduleJudge(file, schedule, target, verdict.replay(file)).judge();
             }));

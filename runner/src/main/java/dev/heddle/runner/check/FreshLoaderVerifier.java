@@ -1,9 +1,9 @@
 package dev.heddle.runner.check;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.Verification;
@@ -27,7 +27,7 @@ final class FreshLoaderVerifier implements Verifier {
     public Verification verify(Path file, Schedule schedule) {
         try {
             factory = factory == null ? scenario.fresh() : factory;
-            ResolvedTarget target = Check.open(() -> factory, schedule.header());
+            ResolvedTarget target = CheckSettings.open(() -> factory, schedule.header());
             Outcome outcome = new Replay(schedule, false, 1, false)
                     .run(target.target(), target.invariants()).outcome();
             if (outcome instanceof Outcome.Violated violated

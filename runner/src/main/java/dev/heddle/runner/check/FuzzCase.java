@@ -12,7 +12,8 @@ import dev.heddle.runner.TargetSource;
 import java.nio.file.Path;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
-record FuzzCase(Check check, ScenarioName scenario, LoadedScenario loaded, Verdict verdict) implements Runnable {
+record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loaded,
+        Verdict verdict) implements Runnable {
     @Override
     public void run() {
         try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {

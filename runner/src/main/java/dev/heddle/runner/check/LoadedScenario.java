@@ -39,7 +39,7 @@ final class LoadedScenario {
 
     /** Runs one case of the test. If the case throws an exception, its class loaders are not used again. */
     CaseResult judge(Function<TargetSource, CaseResult> testCase) {
-        ScenarioSource source = Check.guarded(() -> new ScenarioSource(scenario, classPath, spare));
+        ScenarioSource source = CheckSettings.guarded(() -> new ScenarioSource(scenario, classPath, spare));
         CaseResult result = testCase.apply(source);
         source.release();
         return result;
@@ -47,6 +47,6 @@ final class LoadedScenario {
 
     /** Returns a factory whose classes have not run yet, so that their static fields hold no state of a search. */
     TargetFactory fresh() {
-        return Check.guarded(() -> new ScenarioSource(scenario, classPath)).factory();
+        return CheckSettings.guarded(() -> new ScenarioSource(scenario, classPath)).factory();
     }
 }

@@ -1,6 +1,6 @@
 package dev.heddle.runner.process;
 
-import dev.heddle.jvm.AgentJar;
+import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;

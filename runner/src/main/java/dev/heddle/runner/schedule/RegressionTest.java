@@ -74,7 +74,8 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         } catch (IOException e) {
             throw new UsageException(
                     "cannot write " + place + " (" + FileErrors.in(sources, e)
-                            + "); name another folder with --out DIR", e);
+                            + "); name another folder with --out DIR",
+                    e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.runner.schedule;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.run.Replayer;
@@ -8,7 +9,6 @@ import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.world.HookError;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;

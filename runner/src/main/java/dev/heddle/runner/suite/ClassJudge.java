@@ -1,9 +1,9 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
 import java.util.List;
 import java.util.concurrent.locks.Lock;

@@ -1,11 +1,11 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.world.Deviations;
-import dev.heddle.harness.world.Preempt;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -86,8 +86,8 @@ record Diagnosis(
             swap = neighbors.decisive() instanceof Preempt preempt
                     && !(preempt.place().equals(Deviations.AFTER_SEND)
                             && TestProgram.isTestThread(preempt.owner()))
-                    ? null
-                    : Swap.between(executor.record(closest.failing(), test).steps(), passing.steps());
+                                    ? null
+                                    : Swap.between(executor.record(closest.failing(), test).steps(), passing.steps());
         }
         List<String> lines = new ArrayList<>(Story.of(failing, test, swap, neighbors.decisive()));
         if (swap == null && neighbors.decisive() instanceof Preempt preempt) {

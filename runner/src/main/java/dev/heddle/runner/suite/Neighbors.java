@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Postpone;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

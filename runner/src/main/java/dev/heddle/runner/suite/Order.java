@@ -1,12 +1,13 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.world.At;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

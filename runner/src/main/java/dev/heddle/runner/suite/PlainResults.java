@@ -60,10 +60,16 @@ final class PlainResults {
                         return noting(verdict,
                                 "It passes on the plain runtime, so the difference is probably Heddle's own.");
                     }
-                    return results.containsKey(PlainRun.BUSY)
+                    return results.containsKey(PlainRun.BUSY) && isBusyAlone(verdict, run, limit)
                             ? noting(verdict, "It passes on the plain runtime, but a thread goes on computing there.")
                             : rejected(verdict);
                 });
+    }
+
+    /** Returns true if the thread that kept a plain run busy belongs to this test, and not to another one. */
+    private boolean isBusyAlone(TestVerdict verdict, ClassRun.Result run, Duration limit) {
+        TestSelection alone = new TestSelection(verdict.className(), List.of(verdict.test()));
+        return run.comparable().size() == 1 || runs.run(alone, COMPARISON, limit).containsKey(PlainRun.BUSY);
     }
 
     /** Compares a fixture that has exceeded a limit. It cannot run alone, so it runs with the first test. */
@@ -102,7 +108,8 @@ final class PlainResults {
                 verdicts.stream().filter(verdict -> !(hasTests && isRejected(verdict) && isFixture(verdict))).toList();
         return revised(tests, PlainResults::isRejected,
                 rejected -> runs.run(hasTests ? rejected : selected, "because Heddle has rejected it; that result"
-                        + " counts", LIMIT_IF_COUNTED), PlainResults::counted);
+                        + " counts", LIMIT_IF_COUNTED),
+                PlainResults::counted);
     }
 
     private static boolean isRejected(TestVerdict verdict) {

@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs tests once on the plain runtime, in a child JVM whose main class this is. */
-public final class PlainRun {
+final class PlainRun {
     private static final long POLL_MILLIS = 100;
 
     /** The file of the system properties, which a build tool may have set without flags. */
@@ -152,9 +153,12 @@ public final class PlainRun {
     private static void write(Path file, Properties values) throws IOException {
         Properties texts = new Properties();
         values.stringPropertyNames().forEach(name -> texts.put(name, values.getProperty(name, "")));
-        try (OutputStream out = Files.newOutputStream(file)) {
+        // A test may end the JVM at any moment, which must not leave half a file.
+        Path draft = file.resolveSibling(file.getFileName() + ".new");
+        try (OutputStream out = Files.newOutputStream(draft)) {
             texts.store(out, null);
         }
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static Properties read(Path file) throws IOException {

@@ -1,14 +1,14 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Deviations;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.Postpone;
-import dev.heddle.harness.world.Preempt;
-import dev.heddle.harness.world.Run;
-import dev.heddle.harness.world.StepId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

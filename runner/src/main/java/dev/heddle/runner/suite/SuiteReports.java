@@ -27,8 +27,8 @@ public record SuiteReports(List<TestVerdict> verdicts, SuiteOptions options) {
     public int exit() {
         return count(Kind.FAILED) + count(Kind.FLAKY) > 0 ? ExitCode.VIOLATION
                 : count(Kind.REJECTED) > 0 ? ExitCode.REJECTED
-                : count(Kind.PASSED) > 0 ? ExitCode.OK
-                : ExitCode.USAGE;
+                        : count(Kind.PASSED) > 0 ? ExitCode.OK
+                                : ExitCode.USAGE;
     }
 
     /** Returns a line such as {@code 214 tests, 100 orders each: 1 flaky, 213 passed}. */

@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.world.Deviations;
-import dev.heddle.harness.world.StepId;
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.StepId;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;

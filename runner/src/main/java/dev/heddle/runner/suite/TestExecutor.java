@@ -1,5 +1,9 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.fuzz.Watchdog;
@@ -22,11 +26,8 @@ import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.world.History;
-import dev.heddle.harness.world.HookError;
-import dev.heddle.harness.world.UncontrolledBehavior;
-import dev.heddle.harness.world.UncontrolledException;
 import dev.heddle.harness.world.World;
+import dev.heddle.runner.UsageException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

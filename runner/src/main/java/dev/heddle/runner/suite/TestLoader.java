@@ -9,13 +9,14 @@ import dev.heddle.jvm.StaticState;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
+import dev.heddle.system.Plugin;
+import dev.heddle.system.testing.TestTarget;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 /** One copy of the classes of the tests, with the test frameworks that are among them. */
 final class TestLoader implements AutoCloseable {
     private static final String FRAMEWORKS = "dev.heddle.frameworks.InstalledFrameworks";
-    private static final String TEST_TARGET = "dev.heddle.akka.testing.TestTarget";
 
     private final TargetClassPath classes;
     private final TestFramework frameworks;
@@ -60,12 +61,7 @@ final class TestLoader implements AutoCloseable {
 
     /** @param focus the test whose failure is a violation and whose end ends the execution; empty for none */
     Target target(TestProgram program, String focus) {
-        try {
-            return (Target) classes.load(TEST_TARGET).getConstructor(TestProgram.class, String.class)
-                    .newInstance(program, focus);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        return new TestTarget(program, focus, Plugin.of(classes)::startTests);
     }
 
     @Override

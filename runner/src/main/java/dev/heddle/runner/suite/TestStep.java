@@ -1,16 +1,17 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Deliver;
-import dev.heddle.harness.world.Deviations;
-import dev.heddle.harness.world.Fire;
-import dev.heddle.harness.world.History;
-import dev.heddle.harness.world.LogLine;
-import dev.heddle.harness.world.Run;
-import dev.heddle.harness.world.StepId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ record TestStep(
     }
 
     boolean isOfTest() {
-        return TestProgram.isTestThread(id().owner()) && !id().label().equals("Future");
+        return TestProgram.isTestThread(id().owner()) && !id().label().equals(Task.FUTURE);
     }
 
     /**
@@ -85,7 +86,7 @@ record TestStep(
             case "death-watch" -> who + " learns that a child or a watched actor has stopped";
             case "supervision" -> who + " learns that a child has failed";
             case "watch", "unwatch", "supervise" -> who + (announcesEnd() ? " stops" : " handles its system messages");
-            case "Future" -> "future #" + id().occurrence() + ", which " + who + " has triggered, runs";
+            case Task.FUTURE -> "future #" + id().occurrence() + ", which " + who + " has triggered, runs";
             case "mailbox" -> who + " gets a stashed message";
             case "receive" -> who + " passes a remote message on";
             default -> who + (id().label().equals(Deviations.RESUME) ? " goes on" : " handles " + run.task());

@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.Arrival;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.StepListener;
-import dev.heddle.harness.world.Action;
-import dev.heddle.harness.world.Arrive;
-import dev.heddle.harness.world.Pending;
-import dev.heddle.harness.world.StepId;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class TestStepRecorder implements StepListener {
     @Override
     public void stepped(Action action, World world) {
         recorder.stepped(action, world);
-        Action performed = action instanceof Arrive.Arrival arrival ? arrival.pending() : action;
+        Action performed = action instanceof Arrival arrival ? arrival.pending() : action;
         if (performed instanceof Pending pending && pending.id() != null) {
             Creation creation = creations.get((int) pending.serial());
             List<StepId> ids = Stream.of(creation.id, action == pending ? pending.id() : null)

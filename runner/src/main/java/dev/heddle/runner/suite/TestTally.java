@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.world.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 
 /** The results of one test so far. */
 final class TestTally {

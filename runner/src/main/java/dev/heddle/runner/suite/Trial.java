@@ -1,9 +1,9 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
-import dev.heddle.harness.world.UncontrolledBehavior;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -49,7 +49,7 @@ class PropertyNamesTest {
     void environmentVariablesReplaceSettingsUnlessAPropertyDoes() {
         Map<String, String> environment =
                 Map.of("HEDDLE_SEED", "7", "HEDDLE_EXECUTIONS", "20", "HEDDLE_MINIMIZETIME", "2s");
-        Check check = new Check().overriddenBy(Map.of("heddle.seed", "8")::get, environment);
+        CheckSettings check = new CheckSettings().overriddenBy(Map.of("heddle.seed", "8")::get, environment);
         assertEquals(8, check.seed());
         assertEquals(20, check.executions());
         assertEquals(2_000_000_000, check.minimizeNanos());
@@ -64,7 +64,7 @@ class PropertyNamesTest {
 
     private static List<String> ofThePlugin() throws IOException {
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(Path.of("../maven-plugin/src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../tools/maven-plugin/src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 sources.append(Files.readString(file));
             }

@@ -56,6 +56,18 @@ class PlainResultsTest {
     }
 
     @Test
+    void aBusyThreadCountsOnlyAgainstItsOwnTest() {
+        Set<String> both = Set.of("leaks", "slow");
+        PlainRun.Result passed = new PlainRun.Result(Status.PASSED, List.of());
+        PlainResults plain = new PlainResults((selection, reason, limit) -> Stream
+                .concat(selection.tests().stream(), Stream.of(PlainRun.BUSY).filter(any -> selection.includes("leaks")))
+                .collect(Collectors.toMap(test -> test, test -> passed)));
+
+        assertEquals(List.of("leaks failed", "slow rejected"), outcomes(plain.compared(new ClassRun.Result(
+                List.of(verdict("leaks", Kind.FAILED), verdict("slow", Kind.FAILED)), both, both, true))));
+    }
+
+    @Test
     void thePlainResultOfARejectedTestCounts() {
         List<TestVerdict> verdicts = Stream.concat(Stream.of(verdict("simulated", Kind.PASSED)),
                 Stream.of("a", "b", "c", "d", "e[1]").map(test -> verdict(test, Kind.REJECTED))).toList();

@@ -30,9 +30,9 @@ public final class BoxOffice {
     }
 
     private static Route seats(ClusterSharding sharding) {
-        return path(segment("seats").slash(segment()), seat ->
-                entity(Unmarshaller.entityToString(), customer ->
-                        onSuccess(sharding.entityRefFor(Seat.KEY, seat).<Booked>ask(
+        return path(segment("seats").slash(segment()),
+                seat -> entity(Unmarshaller.entityToString(),
+                        customer -> onSuccess(sharding.entityRefFor(Seat.KEY, seat).<Booked>ask(
                                 replyTo -> new Book(customer, replyTo), TIMEOUT),
                                 booked -> complete(booked.customer()))));
     }

@@ -1,5 +1,13 @@
 package dev.heddle.examples.cluster;
 
+import static dev.heddle.api.Fault.CRASH;
+import static dev.heddle.api.Fault.PARTITION;
+import static dev.heddle.api.Fault.SCALE_OUT;
+import static dev.heddle.api.Property.acknowledgedCommandsSurvive;
+import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.staysAvailable;
+import static dev.heddle.api.pekko.Actors.cluster;
+import static dev.heddle.api.pekko.Actors.typedRef;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +16,7 @@ import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
-import dev.heddle.api.States;
+import dev.heddle.api.pekko.Actors;
 import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -21,8 +29,10 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class ClusterTest {
     private static final String DOWN_AFTER_TIMEOUT =
             "pekko.cluster.downing-provider-class = \"" + DownAfterTimeout.class.getName() + "\"";
@@ -30,19 +40,19 @@ class ClusterTest {
     private static final String NO_SEED_NODES = "pekko.cluster.seed-nodes = []";
 
     private static Scenario job() {
-        return Scenario.cluster(3, system ->
-                        ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "nightly-job")))
-                .tolerates("crash", "recover", "partition");
+        return cluster(3,
+                system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "nightly-job")))
+                .tolerates(CRASH, PARTITION);
     }
 
     private static Scenario seats(Function<String, Behavior<Book>> seat) {
-        return Scenario.cluster(3, system ->
-                        ClusterSharding.get(system).init(Entity.of(Seat.KEY, e -> seat.apply(e.getEntityId()))))
+        return cluster(3,
+                system -> ClusterSharding.get(system).init(Entity.of(Seat.KEY, e -> seat.apply(e.getEntityId()))))
                 .clientsAsk((rng, client) -> new ShardingEnvelope<>(
-                        "seat" + rng.between(1, 3), new Book("customer" + rng.between(1, 9), client.typedRef())))
+                        "seat" + rng.between(1, 3), new Book("customer" + rng.between(1, 9), typedRef(client))))
                 .always("sold-once", s -> s.answers(Booked.class).stream().distinct().map(Booked::seat).distinct()
                         .count() == s.answers(Booked.class).stream().distinct().count())
-                .tolerates("crash", "recover", "partition");
+                .tolerates(CRASH, PARTITION);
     }
 
     @Test
@@ -58,21 +68,21 @@ class ClusterTest {
     @Test
     void seatsAreSoldOnce() {
         passes(() -> seats(Seat::create)
-                .acknowledgedCommandsSurvive(Duration.ofMinutes(1), (command, answer, client) -> new ReadBack(
-                        new ShardingEnvelope<>(((Booked) answer).seat(), new Book("latecomer", client.typedRef())),
-                        answer::equals))
-                .tolerates("crash", "recover", "partition", "scale-out"));
+                .check(acknowledgedCommandsSurvive(Duration.ofMinutes(1), (command, answer, client) -> new ReadBack(
+                        new ShardingEnvelope<>(((Booked) answer).seat(), new Book("latecomer", typedRef(client))),
+                        answer::equals)))
+                .tolerates(CRASH, PARTITION, SCALE_OUT));
     }
 
     @Test
     void seatsStayAvailable() {
-        passes(() -> seats(Seat::create).config(NO_SEED_NODES).staysAvailable(Duration.ofMinutes(1)));
+        passes(() -> seats(Seat::create).config(NO_SEED_NODES).check(staysAvailable(Duration.ofMinutes(1))));
     }
 
     @Test
     void findsThatNobodyTakesOverWithoutAResolver() {
         finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
-                .tolerates("crash").staysAvailable(Duration.ofSeconds(40)));
+                .tolerates(CRASH).check(staysAvailable(Duration.ofSeconds(40))));
     }
 
     @Test
@@ -80,47 +90,47 @@ class ClusterTest {
         passes(() -> Scenario.processes(3, () -> BoxOffice.main(new String[0]))
                 .clientsSend(rng -> "POST /seats/" + rng.between(1, 3) + " customer" + rng.between(1, 9))
                 .never("unavailable", s -> s.answers(HttpAnswer.class).stream().anyMatch(a -> a.status() != 200))
-                .answersEachCommand(Duration.ofMinutes(1)));
+                .check(answersEachCommand(Duration.ofMinutes(1))));
     }
 
     @Test
     void allDesksFindAllPrinters() {
-        passes(() -> Scenario.cluster(3, system -> {
-                    system.systemActorOf(Printer.create(), "printer", Props.empty());
-                    return system.systemActorOf(Behaviors.setup(hall ->
-                            Behaviors.monitor(Object.class, hall.spawn(Desk.create(), "desk"), Behaviors.ignore())),
-                            "hall", Props.empty());
-                })
-                .clientsAsk((rng, client) -> new Print("seat" + rng.between(1, 9), client.typedRef()))
-                .eventually("all-printers-known", Duration.ofMinutes(2), s ->
-                        s.all(Desk.class).stream().filter(desk -> desk.printers() == 3).count() == 3)
-                .tolerates("crash", "recover"));
+        passes(() -> cluster(3, system -> {
+            system.systemActorOf(Printer.create(), "printer", Props.empty());
+            return system.systemActorOf(Behaviors.setup(
+                    hall -> Behaviors.monitor(Object.class, hall.spawn(Desk.create(), "desk"), Behaviors.ignore())),
+                    "hall", Props.empty());
+        })
+                .clientsAsk((rng, client) -> new Print("seat" + rng.between(1, 9), typedRef(client)))
+                .eventually("all-printers-known", Duration.ofMinutes(2),
+                        s -> s.all(Desk.class).stream().filter(desk -> desk.printers() == 3).count() == 3)
+                .tolerates(CRASH));
     }
 
     @Test
     void noPrinterPrintsATicketTwice() {
-        passes(() -> Scenario.cluster(3, system -> {
-                    ActorRef<Topic.Command<Print>> tickets =
-                            system.systemActorOf(Topic.create(Print.class, "tickets"), "tickets", Props.empty());
-                    tickets.tell(Topic.subscribe(system.systemActorOf(Printer.create(), "printer", Props.empty())));
-                    return system.systemActorOf(Behaviors.<Print>receiveMessage(print -> {
-                        tickets.tell(Topic.publish(print));
-                        return Behaviors.same();
-                    }), "office", Props.empty());
-                })
-                .clientsAsk((rng, client) -> new Print("ticket" + rng.between(1, 1_000_000), client.typedRef()))
-                .always("printed-once", s ->
-                        s.answers(String.class).stream().distinct().count() == s.answers(String.class).size())
-                .tolerates("partition"));
+        passes(() -> cluster(3, system -> {
+            ActorRef<Topic.Command<Print>> tickets =
+                    system.systemActorOf(Topic.create(Print.class, "tickets"), "tickets", Props.empty());
+            tickets.tell(Topic.subscribe(system.systemActorOf(Printer.create(), "printer", Props.empty())));
+            return system.systemActorOf(Behaviors.<Print>receiveMessage(print -> {
+                tickets.tell(Topic.publish(print));
+                return Behaviors.same();
+            }), "office", Props.empty());
+        })
+                .clientsAsk((rng, client) -> new Print("ticket" + rng.between(1, 1_000_000), typedRef(client)))
+                .always("printed-once",
+                        s -> s.answers(String.class).stream().distinct().count() == s.answers(String.class).size())
+                .tolerates(PARTITION));
     }
 
     @Test
     void allNodesCountTheSameVisitors() {
-        passes(() -> Scenario.cluster(3, system -> system.systemActorOf(Visitors.create(), "door", Props.empty()))
+        passes(() -> cluster(3, system -> system.systemActorOf(Visitors.create(), "door", Props.empty()))
                 .config(NO_SEED_NODES)
                 .clientsSend(rng -> "visitor")
-                .eventually("data-converges", Duration.ofMinutes(2), States::dataConverges)
-                .tolerates("partition"));
+                .eventually("data-converges", Duration.ofMinutes(2), Actors::dataConverges)
+                .tolerates(PARTITION));
     }
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */

@@ -47,8 +47,8 @@ public final class Repetition {
             classes.add(Class.forName(PACKAGE + "ordinary." + name));
         }
         TestFramework frameworks = new InstalledFrameworks();
-        measure("plain", classes, executions, type -> IntStream.range(0, executions).forEach(any ->
-                frameworks.run(type, TestSelection.parse(type.getName()), new TestProgress(() -> 0))));
+        measure("plain", classes, executions, type -> IntStream.range(0, executions)
+                .forEach(any -> frameworks.run(type, TestSelection.parse(type.getName()), new TestProgress(() -> 0))));
         measure("Heddle", classes, 10 * executions,
                 type -> EmbeddedSuite.judge(type, List.of(), 10 * executions, name -> null));
     }

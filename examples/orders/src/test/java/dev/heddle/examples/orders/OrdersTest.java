@@ -1,6 +1,6 @@
 package dev.heddle.examples.orders;
 
-import static dev.heddle.api.Scenario.node;
+import static dev.heddle.api.pekko.Actors.node;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,6 +1,12 @@
 package dev.heddle.examples.cart;
 
-import static dev.heddle.api.Scenario.node;
+import static dev.heddle.api.Fault.CRASH;
+import static dev.heddle.api.Fault.SERVICE;
+import static dev.heddle.api.Property.answersAreDurable;
+import static dev.heddle.api.Property.stateSurvivesRestart;
+import static dev.heddle.api.pekko.Actors.node;
+import static dev.heddle.api.pekko.Actors.ref;
+import static dev.heddle.api.pekko.Actors.typedRef;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,37 +14,41 @@ import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.examples.cart.ShoppingCart.AddItem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShoppingCartTest {
     private static Scenario typed(Mistake mistake) {
         var cart = node("cart", n -> ShoppingCart.create("1", mistake)).state(Cart.class, state -> state);
         return persistent(Scenario.of(cart)
-                .clientsAsk(cart, (rng, client) -> new AddItem("apple", rng.between(1, 3), client.typedRef())));
+                .clientsAsk(cart, (rng, client) -> new AddItem("apple", rng.between(1, 3), typedRef(client))));
     }
 
     private static Scenario classic(Mistake mistake) {
         var cart = node("cart", n -> new ClassicCart("1", mistake)).state(ClassicCart::cart);
         return persistent(Scenario.of(cart)
-                .clientsAsk(cart, (rng, client) -> new ClassicCart.AddItem("apple", rng.between(1, 3), client.ref())));
+                .clientsAsk(cart, (rng, client) -> new ClassicCart.AddItem("apple", rng.between(1, 3), ref(client))));
     }
 
     private static Scenario persistent(Scenario scenario) {
-        return scenario.answersAreDurable().stateSurvivesRestart().tolerates("crash", "recover", "service");
+        return scenario.check(answersAreDurable()).check(stateSurvivesRestart()).tolerates(CRASH, SERVICE);
     }
 
     @Test
+    @Tag("long")
     void correctCartsLoseNothing() {
         Heddle.settings().executions(200).check(() -> typed(Mistake.NONE));
         Heddle.settings().executions(200).check(() -> classic(Mistake.NONE));
     }
 
     @Test
+    @Tag("long")
     void findsAnAnswerSentBeforeItsEventIsPersisted() {
         finds("answers-are-durable violated by cart", () -> typed(Mistake.ANSWERS_EARLY));
     }
 
     @Test
+    @Tag("long")
     void findsAStateThatIsChangedTwice() {
         finds("state-survives-restart violated by cart", () -> typed(Mistake.CHANGES_STATE_TWICE));
     }

@@ -1,12 +1,13 @@
 package dev.heddle.examples.bank;
 
-import static dev.heddle.api.Scenario.node;
+import static dev.heddle.api.Property.linearizable;
 import static dev.heddle.api.Scenario.nodes;
+import static dev.heddle.api.akka.Actors.node;
+import static dev.heddle.api.akka.Actors.typedRef;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.examples.bank.Teller.Serve;
-import dev.heddle.invariants.linearizability.Answers.Meaning;
 import java.util.List;
 
 /** A bank with several branches and one account at the head office. Customer requests must be linearizable. */
@@ -17,21 +18,14 @@ final class BankScenario {
         var branches = nodes(setup.nodes(2) - 1, i -> node("b" + i, n -> Teller.create(n.typedRef("head"))));
         return Scenario.of(List.of(head), branches)
                 .clientsAsk(branches,
-                        (rng, customer) -> new Serve(rng.chance(0.3) ? 0 : rng.number(), customer.typedRef()))
-                .linearizable(0, BankScenario::serve, clients -> clients.withAnswers(BankScenario::meaning));
+                        (rng, customer) -> new Serve(rng.chance(0.3) ? 0 : rng.number(), typedRef(customer)))
+                .check(linearizable(0, BankScenario::serve)
+                        .withAnswers(Teller.TRY_AGAIN::equals, Teller.UNKNOWN::equals));
     }
 
     /** Returns the balance after a request, or null if the answer contradicts that balance. */
     private static Integer serve(Integer balance, Object request, String answer) {
         int after = balance + ((Serve) request).amount();
         return answer == null || answer.equals("balance " + after) ? after : null;
-    }
-
-    private static Meaning meaning(String answer) {
-        return switch (answer) {
-            case Teller.TRY_AGAIN -> Meaning.REFUSAL;
-            case Teller.UNKNOWN -> Meaning.UNKNOWN;
-            default -> Meaning.RESULT;
-        };
     }
 }

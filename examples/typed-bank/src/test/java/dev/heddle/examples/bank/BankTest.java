@@ -29,6 +29,8 @@ import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.pass.Passes;
+import dev.heddle.system.Plugin;
+import dev.heddle.system.ScenarioTargets;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests for the claims in the README. Akka is woven at load time, as in a user's project. */
@@ -53,20 +56,14 @@ class BankTest {
     private static List<Path> classPath() {
         String maven = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         return Stream.concat(
-                        Stream.of(FOLDER.resolve("target/classes")),
-                        Stream.of(maven.split(File.pathSeparator)).map(Path::of)
-                                .filter(p -> p.getFileName().toString().matches("(akka-|scala-|config-).*\\.jar")))
+                Stream.of(FOLDER.resolve("target/classes")),
+                Stream.of(maven.split(File.pathSeparator)).map(Path::of)
+                        .filter(p -> p.getFileName().toString().matches("(akka-|scala-|config-).*\\.jar")))
                 .toList();
     }
 
     private static TargetFactory targets() {
-        try {
-            return (TargetFactory) CLASSES.load("dev.heddle.akka.ScenarioTargets")
-                    .getConstructor(Class.class, String.class)
-                    .newInstance(CLASSES.load("dev.heddle.examples.bank.BankScenario"), "");
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        return new ScenarioTargets(CLASSES.load("dev.heddle.examples.bank.BankScenario"), "", Plugin.of(CLASSES));
     }
 
     @AfterAll
@@ -85,12 +82,13 @@ class BankTest {
         FuzzSettings settings =
                 new FuzzSettings(sample.workload(), sample.clients(), -1, sample.faults(), Map.of());
         return new Campaign(() -> target(4, bugs), new CampaignOptions(header, Set.of(Linearizability.ID),
-                        RunOptions.of(header), Strategies.all().get(0), settings, executions,
-                        Long.MAX_VALUE, 1, false))
+                RunOptions.of(header), Strategies.all().get(0), settings, executions,
+                Long.MAX_VALUE, 1, false))
                 .run(() -> {});
     }
 
     @Test
+    @Tag("long")
     void findsLostUpdateWithEverySeedAndMinimizesIt() {
         List<Schedule> finds = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
@@ -106,13 +104,14 @@ class BankTest {
 
     private static Schedule minimized(Schedule find) {
         return new Minimizer(
-                        () -> new EngineExperiment(nodes -> target(nodes, LOST_UPDATE), Set.of(Linearizability.ID),
-                                RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)),
-                        Passes.all(Set.of()), new MinimizerOptions(1, 2000, Long.MAX_VALUE), MinimizerListener.NONE)
+                () -> new EngineExperiment(nodes -> target(nodes, LOST_UPDATE), Set.of(Linearizability.ID),
+                        RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)),
+                Passes.all(Set.of()), new MinimizerOptions(1, 2000, Long.MAX_VALUE), MinimizerListener.NONE)
                 .run(find).execution().schedule();
     }
 
     @Test
+    @Tag("long")
     void findsNoViolationIfAccountChecksVersions() {
         assertEquals(List.of(), fuzz(List.of(), 1, 300).finds());
     }

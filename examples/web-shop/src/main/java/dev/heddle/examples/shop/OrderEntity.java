@@ -50,8 +50,9 @@ public final class OrderEntity extends EventSourcedBehavior<OrderEntity.Command,
     public CommandHandler<Command, Paid, State> commandHandler() {
         return newCommandHandlerBuilder().forAnyState()
                 .onCommand(Pay.class, this::pay)
-                .onCommand(Charged.class, (state, charged) ->
-                        (state.paid() ? Effect().none() : Effect().persist(new Paid(charged.request().cents())))
+                .onCommand(Charged.class,
+                        (state, charged) -> (state.paid() ? Effect().none()
+                                : Effect().persist(new Paid(charged.request().cents())))
                                 .thenReply(charged.request().replyTo(), paid -> Done.getInstance()))
                 .build();
     }

@@ -35,9 +35,9 @@ public final class WebShop extends AllDirectives {
     }
 
     private Route routes() {
-        return post(() -> path(PathMatchers.segment("orders").slash(PathMatchers.segment()), id ->
-                entity(Unmarshaller.entityToString(), cents ->
-                        onSuccess(pay(id, Integer.parseInt(cents)), done -> complete("paid " + id)))));
+        return post(() -> path(PathMatchers.segment("orders").slash(PathMatchers.segment()),
+                id -> entity(Unmarshaller.entityToString(),
+                        cents -> onSuccess(pay(id, Integer.parseInt(cents)), done -> complete("paid " + id)))));
     }
 
     private CompletionStage<Done> pay(String id, int cents) {

@@ -1,5 +1,10 @@
 package dev.heddle.examples.shop;
 
+import static dev.heddle.api.Fault.CRASH;
+import static dev.heddle.api.Fault.PARTITION;
+import static dev.heddle.api.Fault.SERVICE;
+import static dev.heddle.api.Fault.SLOW_SERVICE;
+
 import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.service.H2Database;
@@ -59,7 +64,7 @@ final class WebShopScenario {
                     long paid = s.answers(HttpAnswer.class).stream().filter(answer -> answer.status() == 200).count();
                     return sales.size() >= paid && !hasDuplicates(sales);
                 })
-                .tolerates("crash", "recover", "partition", "service", "slow-service");
+                .tolerates(CRASH, PARTITION, SERVICE, SLOW_SERVICE);
     }
 
     private static boolean hasDuplicates(List<?> values) {

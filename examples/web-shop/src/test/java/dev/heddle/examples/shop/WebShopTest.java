@@ -4,30 +4,33 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.runner.check.Check;
-import java.util.Map;
+import dev.heddle.api.Check;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 class WebShopTest {
 
     @Test
+    @Tag("long")
     void chargesAndCountsEachOrderOnce() {
         Heddle.settings().executions(3).check(WebShopScenario::correct);
     }
 
     @Test
+    @Tag("long")
     void chargesTwiceWithoutAKey() {
         assertFails("charged-twice", () -> replaying("charged-twice").check(WebShopScenario::noKey));
     }
 
     @Test
+    @Tag("long")
     void countsTwiceIfTheOffsetIsSavedLater() {
         assertFails("each-sale-once", () -> replaying("counted-twice").check(WebShopScenario::atLeastOnce));
     }
 
     private static Check replaying(String schedule) {
-        return Heddle.settings().overriddenBy(Map.of("heddle.schedule", "schedules/" + schedule + ".schedule")::get);
+        return Heddle.settings().schedule("schedules/" + schedule + ".schedule");
     }
 
     private static void assertFails(String property, Executable check) {

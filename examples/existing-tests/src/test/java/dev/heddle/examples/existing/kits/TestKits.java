@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -108,6 +110,28 @@ class TestKits {
             new TestKit(system).awaitCond(Duration.ofSeconds(20), () -> nodes.stream()
                     .allMatch(node -> Cluster.get(node).selfMember().status() == MemberStatus.up()));
             nodes.forEach(TestKit::shutdownActorSystem);
+        }
+
+        @Test
+        void aMessageWaitsForTheNextSystemOnAPort() {
+            Config config = ConfigFactory.parseString("""
+                    pekko.actor.provider = remote
+                    pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+                    """);
+            ActorSystem client = ActorSystem.create("client", config);
+            ActorSystem first = ActorSystem.create("server", config);
+            Address address = ((ExtendedActorSystem) first).provider().getDefaultAddress();
+            TestKit.shutdownActorSystem(first);
+            TestKit probe = new TestKit(client);
+
+            client.actorSelection(address + "/user/echo").tell("hello", probe.getRef());
+            probe.expectNoMessage(Duration.ofMillis(100));
+            ActorSystem second = ActorSystem.create("server", ConfigFactory
+                    .parseString("pekko.remote.artery.canonical.port = " + address.port().get()).withFallback(config));
+            second.actorOf(TestActors.echoActorProps(), "echo");
+
+            probe.expectMsg(Duration.ofSeconds(15), "hello");
+            List.of(client, second).forEach(TestKit::shutdownActorSystem);
         }
     }
 }

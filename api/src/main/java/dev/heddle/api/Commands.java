@@ -1,0 +1,72 @@
+package dev.heddle.api;
+
+import dev.heddle.harness.schedule.StableText;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that clients send. Each command is a text in schedules and a message to an actor. */
+public interface Commands {
+    /** Returns the text of the next command, or null if there is none. */
+    @Nullable
+    String next(Draws draws);
+
+    /**
+     * Returns the message for the text of a command.
+     *
+     * @param client the address for answers, which are recorded
+     * @throws IllegalArgumentException if there is no such command; its message is shown to the user
+     */
+    Object message(String text, Client client);
+
+    /** Returns true if clients send commands to a node; by default to every node. */
+    default boolean addresses(String node) {
+        return true;
+    }
+
+    /** Returns true if clients send this command to a node. Defaults to {@link #addresses}. */
+    default boolean sends(String text, String node) {
+        return addresses(node);
+    }
+
+    /**
+     * Returns the path of the receiving actor, relative to the node's actor. By default empty, for the node's actor.
+     */
+    default String receiver(String text) {
+        return "";
+    }
+
+    /**
+     * Returns an id for the command's operation, or null if every command is a new operation. Commands of one client
+     * with equal ids, such as retries, count as one operation.
+     */
+    default @Nullable String operation(String text) {
+        return null;
+    }
+
+    /**
+     * Returns the text of a command that a healthy system always answers, or null if there is none. At the fair end of
+     * an execution ({@link Scenario#settles}), it is sent to one node after the other while nothing else is pending.
+     *
+     * @param count the number of probes already sent
+     */
+    default @Nullable String probe(int count) {
+        return null;
+    }
+
+    /**
+     * Returns the text of an answer in the clients' history. By default it is made like the text of a message in
+     * schedules.
+     */
+    default String response(Object message) {
+        return StableText.of(message);
+    }
+
+    /**
+     * Returns true if clients should prefer the node that gave this answer, as they prefer a leader. By default they
+     * prefer none.
+     *
+     * @param answer the text made by {@link #response}
+     */
+    default boolean serves(String answer) {
+        return false;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.heddle.api;
+
+import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.NetworkKind;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A fault that a system may have to {@linkplain Scenario#tolerates tolerate}. docs/faults.md has the details. */
+public enum Fault {
+    /** A node crashes, and restarts later. With {@code weight("recover", 0)}, it stays down until the fair end. */
+    CRASH,
+    /** Several nodes crash at the same moment. Needs {@link #CRASH}. */
+    OUTAGE,
+    /** A node is asked to shut down, as by {@code SIGTERM}, and restarts. Needs processes. */
+    SHUTDOWN,
+    /** A node does nothing for up to a minute, as in a long garbage collection. Needs simulated time. */
+    PAUSE,
+    /** The system starts without some nodes, which are added later. */
+    SCALE_OUT,
+    /** Links between nodes are cut, one way or both, and healed later. */
+    PARTITION,
+    /** A link is cut for good. A majority of the nodes stays connected. */
+    SEVER,
+    /** A connection is reset, which loses the messages in flight. */
+    RESET,
+    /** One message takes up to a minute longer. Needs simulated time. */
+    DELAY,
+    /** One message is lost. Real connections do not do this; see {@link #RESET}. */
+    DROP,
+    /** One message arrives twice, as on the network {@code udp}. */
+    DUPLICATE,
+    /** One message is changed; see {@link Scenario#corruptions}. */
+    CORRUPT,
+    /** An actor throws an exception instead of handling a message. */
+    EXCEPTION,
+    /** An operation of a {@link Disk} fails, or a crash tears a record. Needs nodes that are actors. */
+    STORAGE,
+    /** A node's clocks jump; see {@link Scenario#maxClockSkew}. */
+    SKEW,
+    /** A call to a {@link Service} or to the journal fails, perhaps after it has taken effect. */
+    SERVICE,
+    /** A call to a {@link Service} or to the journal takes up to a minute longer, and succeeds. */
+    SLOW_SERVICE;
+
+    /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */
+    public static Fault[] common(Setup setup) {
+        Set<FaultKind> common = Faults.of(setup.isUdp() ? NetworkKind.UDP : NetworkKind.FIFO);
+        return Stream.of(values()).filter(one -> common.contains(Faults.named(one.toString()))).toArray(Fault[]::new);
+    }
+
+    /** Returns the name on the command line, such as {@code scale-out}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,21 @@
+package dev.heddle.api;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effect and the answer of each command on a single copy of the data.
+ *
+ * @param <S> the state of the data: immutable, with {@code equals} and {@code hashCode}
+ */
+@FunctionalInterface
+public interface SequentialModel<S> {
+    /**
+     * Performs a command.
+     *
+     * @param command the message that the client sent
+     * @param answer the text of the answer as schedules show it, or null if it is unknown and any answer is right
+     * @return the state afterwards, or null if the answer is wrong in this state
+     */
+    @Nullable
+    S step(S state, Object command, @Nullable String answer);
+}

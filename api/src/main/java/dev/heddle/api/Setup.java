@@ -1,0 +1,69 @@
+package dev.heddle.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user's settings, which a scenario method may take as its parameter. Calling {@code bug} or {@code option} also
+ * declares that bug or option, so a scenario must make these calls unconditionally.
+ */
+public interface Setup {
+
+    /** Returns the number of nodes that the user wants, 4 by default. A scenario of fixed nodes ignores it. */
+    int nodes();
+
+    /**
+     * Returns the number of nodes that the user wants.
+     *
+     * @throws IllegalArgumentException if it is below {@code least}
+     */
+    int nodes(int least);
+
+    /** Returns true if the network between the nodes may lose, duplicate and reorder messages. */
+    boolean isUdp();
+
+    /**
+     * Declares a bug that can be seeded, and returns true if it is on.
+     *
+     * @param id the name on the command line, as in {@code --bug lost-update}
+     * @param summary one line about what goes wrong
+     */
+    default boolean bug(String id, String summary) {
+        return bug(id, summary, Map.of(), List.of());
+    }
+
+    /**
+     * Declares a bug that needs more to have an effect, and returns true if it is on.
+     *
+     * @param options the scenario's options that are set with the bug, unless the user sets them
+     * @param needs further options of the command line that the user has to give
+     */
+    boolean bug(String id, String summary, Map<String, String> options, List<String> needs);
+
+    /**
+     * Declares an option of the scenario. Returns its value, an empty text if it is given without a value, or null if
+     * it is not given.
+     *
+     * @param name the name on the command line, as in {@code --target-option retries=3}
+     * @param values the possible values, such as {@code on|off} or {@code 1..9}; empty if there is none
+     * @param summary one line about the effect and the default
+     */
+    @Nullable
+    String option(String name, String values, String summary);
+
+    /** Declares an option and returns its value, or {@code otherwise} if the option is not given. */
+    default String option(String name, String values, String summary, String otherwise) {
+        return Objects.requireNonNullElse(option(name, values, summary), otherwise);
+    }
+
+    /**
+     * Declares an option whose values are the constants of an enum, in lower case. Given without a value, it is
+     * {@code on}.
+     *
+     * @param otherwise the value if the user sets none
+     * @throws IllegalArgumentException if the user's value is none of the constants
+     */
+    <E extends Enum<E>> E option(String name, String summary, E otherwise);
+}

@@ -1,0 +1,31 @@
+package dev.heddle.api;
+
+import java.util.List;
+
+/**
+ * The states of all nodes after a step, as a property reads them. A violation shows the values that were read. Reading
+ * a node that is down ends the evaluation of the property, and so does not return.
+ */
+public interface States {
+
+    /** Returns the state of a node that is an actor: the actor, or the value that its {@code state} method reads. */
+    <S> S of(NodeSpec<S> node);
+
+    /** Returns the state of a simulated service, or the stand-in for one. */
+    <S> S of(Service<S> service);
+
+    /** Returns the value of a field of a node's actor, which may be private. The search ends if there is none. */
+    <T> T field(NodeSpec<?> node, String name);
+
+    /** Returns true if the node is up and its actor has not stopped. */
+    boolean isUp(NodeSpec<?> node);
+
+    /** Returns the number of times that a node, which must be an actor, has crashed and restarted. */
+    int crashes(NodeSpec<?> node);
+
+    /** Returns the running actors, or states of persistent actors, of this type on all nodes. */
+    <T> List<T> all(Class<T> type);
+
+    /** Returns the answers of a type that clients have received so far, the oldest first. */
+    <T> List<T> answers(Class<T> type);
+}

@@ -1,0 +1,165 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.Commands;
+import dev.heddle.api.ReadBack;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.invariants.FairEndMonitor;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The invariant that acknowledged commands survive. During the fair end, clients read back the effect of each
+ * acknowledged command, like the final reads of a Jepsen test.
+ */
+public record AcknowledgedCommands(Definition scenario,
+        ReadBack.Acknowledgements acknowledgements) implements Invariant {
+    @Override
+    public String id() {
+        return "acknowledged-commands-survive";
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return new Reader();
+    }
+
+    @Override
+    public String needs() {
+        return "an execution with a complete fair end, and an answer for which the scenario returns a ReadBack";
+    }
+
+    /** An acknowledged command whose effect no query has shown yet. */
+    private static final class Unconfirmed {
+        ClientEvent command;
+        String acknowledgement;
+        Query query;
+        Predicate<Object> confirms;
+        /** The operations that sent the query after the acknowledgement. */
+        final BitSet attempts = new BitSet();
+        String lastAnswer;
+    }
+
+    private final class Reader implements FairEndMonitor {
+        /** The commands of the workload, by operation. */
+        private final Map<Integer, ClientEvent> commands = new HashMap<>();
+        private final List<Unconfirmed> unconfirmed = new ArrayList<>();
+        /** True once queries are being sent; the workload has ended then. */
+        private boolean reading;
+        private boolean confirmed;
+        private int seen;
+
+        @Override
+        public boolean isOwedBy(Cluster cluster) {
+            return cluster.startedBeforeCommands() && FairEndMonitor.super.isOwedBy(cluster);
+        }
+
+        @Override
+        public boolean awaits(Cluster cluster) {
+            return isOwedBy(cluster) && !unconfirmed(cluster).isEmpty();
+        }
+
+        @Override
+        public List<Query> queries(Cluster cluster) {
+            List<Query> queries = unconfirmed(cluster).stream().map(open -> open.query).distinct().toList();
+            reading = true;
+            return queries;
+        }
+
+        @Override
+        public Violation unmet(Cluster cluster) {
+            return unconfirmed(cluster).stream().filter(open -> !open.attempts.isEmpty()).findFirst()
+                    .map(this::violation).orElse(null);
+        }
+
+        @Override
+        public boolean judged() {
+            return confirmed;
+        }
+
+        private Violation violation(Unconfirmed lost) {
+            return Violation.of(id(), List.of(), lost.command.client() + " sent " + lost.command.text() + " and got "
+                    + lost.acknowledgement + ", but in the end " + lost.query.text() + " got "
+                    + (lost.lastAnswer == null ? "no answer" : lost.lastAnswer));
+        }
+
+        private List<Unconfirmed> unconfirmed(Cluster cluster) {
+            for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
+                ClientEvent event = events.get(seen);
+                if (event instanceof ClientEvent.Invoked) {
+                    sent(event);
+                } else if (commands.containsKey(event.operation())) {
+                    commandAnswered(commands.get(event.operation()), event.text());
+                } else {
+                    queryAnswered(event, cluster.name(event.node()));
+                }
+            }
+            return unconfirmed;
+        }
+
+        private void sent(ClientEvent event) {
+            if (reading) {
+                unconfirmed.stream().filter(open -> open.query.text().equals(event.text()))
+                        .forEach(open -> open.attempts.set(event.operation()));
+            } else if (!event.client().equals(Workload.PROBER)) {
+                commands.put(event.operation(), event);
+            }
+        }
+
+        private void commandAnswered(ClientEvent command, String answer) {
+            ClientCommands syntax = scenario.commands;
+            ReadBack readBack = acknowledgements.readBack(
+                    syntax.command(command.text()), syntax.answer(answer), scenario.commands.nobody());
+            if (readBack != null) {
+                Unconfirmed open = new Unconfirmed();
+                open.command = command;
+                open.acknowledgement = answer;
+                String query = syntax.queryText(readBack.query(), command.text());
+                open.query = new Query(command.client(), receivers(query, command), query);
+                open.confirms = readBack.confirms();
+                unconfirmed.add(open);
+            }
+        }
+
+        /** Returns the nodes for a query. Prefers nodes that accept the command, above all the node that got it. */
+        private List<String> receivers(String query, ClientEvent command) {
+            Commands all = scenario.commands();
+            List<String> nodes = new ArrayList<>(scenario.nodes());
+            Collections.rotate(nodes, -command.node());
+            List<String> forQuery = preferring(nodes, node -> all.addresses(node) && all.sends(query, node));
+            return preferring(forQuery, node -> all.sends(command.text(), node));
+        }
+
+        private static List<String> preferring(List<String> nodes, Predicate<String> preferred) {
+            return nodes.stream().anyMatch(preferred) ? nodes.stream().filter(preferred).toList() : nodes;
+        }
+
+        private void queryAnswered(ClientEvent answer, String node) {
+            for (Unconfirmed open : List.copyOf(unconfirmed)) {
+                if (open.attempts.get(answer.operation())) {
+                    open.lastAnswer = answer.text() + " from " + node;
+                    if (open.confirms.test(scenario.commands.answer(answer.text()))) {
+                        unconfirmed.remove(open);
+                        confirmed = true;
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the invariant, and lets the other properties of a scenario know of it. */
+    public static Invariant in(Definition scenario, ReadBack.Acknowledgements acknowledgements) {
+        scenario.readBacks = new AcknowledgedCommands(scenario, acknowledgements);
+        return scenario.readBacks;
+    }
+}

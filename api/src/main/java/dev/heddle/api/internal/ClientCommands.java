@@ -1,0 +1,92 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.Commands;
+import dev.heddle.api.Draws;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.internal.command.Addresses;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The commands that the clients of a scenario send. */
+public final class ClientCommands {
+    private final List<CommandSource> sources = new ArrayList<>();
+    private BiFunction<Draws, Client, ?> probe;
+    /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
+    private Commands commands;
+    private Client nobody;
+
+    /** Adds a kind of command that clients send to the nodes in {@code to}. */
+    public void add(List<String> nodes, List<? extends NodeSpec<?>> to, BiFunction<Draws, Client, ?> message) {
+        requireOneSource(commands == null);
+        for (NodeSpec<?> node : to) {
+            if (!nodes.contains(node.name())) {
+                throw new IllegalArgumentException("clients send commands to '" + node.name()
+                        + "', which is not a node of the scenario; add it to Scenario.of(…)");
+            }
+        }
+        Function<NodeSpec<?>, String> path = node -> node instanceof ChildActor<?> child ? child.path() : "";
+        to.stream().collect(Collectors.groupingBy(path, LinkedHashMap::new, Collectors.toList()))
+                .forEach((receiver, group) -> sources.add(
+                        new CommandSource(group.stream().map(NodeSpec::name).toList(), receiver, message)));
+    }
+
+    /** Sets a custom {@link Commands} implementation. */
+    public void own(Commands value) {
+        requireOneSource(commands == null && sources.isEmpty() && probe == null);
+        commands = value;
+    }
+
+    private static void requireOneSource(boolean alone) {
+        if (!alone) {
+            throw new IllegalArgumentException("commands(…) must be the only source of commands; call it once, and"
+                    + " remove clientsSend, clientsAsk and answersAgain");
+        }
+    }
+
+    /** Sets a command that a healthy system answers. */
+    public void probe(BiFunction<Draws, Client, ?> command) {
+        requireOneSource(commands == null);
+        if (probe != null) {
+            throw new IllegalArgumentException("answersAgain is called twice; a scenario can have only one probe");
+        }
+        probe = command;
+    }
+
+    /** Completes the commands, once the scenario is defined and its actor library is known. */
+    public void complete(ClassLoader loader, Addresses addresses) {
+        nobody = addresses.nobody();
+        if (!sources.isEmpty()) {
+            commands = new DrawnCommands(sources, probe, loader, addresses);
+        }
+    }
+
+    /** Returns all commands, or null if there are none. */
+    Commands all() {
+        return commands;
+    }
+
+    /** Returns the client for commands that are not sent. */
+    public Client nobody() {
+        return nobody;
+    }
+
+    /** Parses a command. With custom commands, returns the text unchanged. */
+    Object command(String text) {
+        return all() instanceof DrawnCommands drawn ? drawn.message(text, nobody) : text;
+    }
+
+    /** Returns the text of a query that checks a command. */
+    String queryText(Object query, String command) {
+        return all() instanceof DrawnCommands drawn ? drawn.route(query, drawn.receiver(command)) : query.toString();
+    }
+
+    /** Parses an answer. With custom commands, returns the text unchanged. */
+    public Object answer(String text) {
+        return all() instanceof DrawnCommands drawn ? drawn.read(text) : text;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.Commands;
+import dev.heddle.api.Corruptions;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Service;
+import dev.heddle.api.States;
+import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Preferences;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The settings that a {@link Scenario} collects. The scenario writes the fields, and the system reads them. */
+public final class Definition {
+
+    private static final int DEFAULT_CLIENTS = 2;
+
+    /** The default length for processes. It is a time, because heartbeats would use up a limit on deliveries. */
+    private static final Limits PROCESS_LIMITS = Limits.ofTime(Duration.ofSeconds(90));
+
+    /** The approximate time in which a cluster with default settings removes a crashed node. */
+    private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
+
+    /** The stand-ins that the running scenario method has created, or null outside of such a method. */
+    private static final ThreadLocal<List<Service<?>>> STAND_INS = new ThreadLocal<>();
+
+    public final List<Invariant> invariants = new ArrayList<>();
+    /** The invariants that are checked only on request. */
+    public final List<Invariant> optional = new ArrayList<>();
+    /** The ids of the invariants that the scenario switches off. */
+    public final List<String> skipped = new ArrayList<>();
+    public final Set<FaultKind> tolerates = new HashSet<>();
+    public final Map<String, Double> weights = new TreeMap<>();
+    /** The texts in HOCON, of which each overrides those before it. */
+    public final List<String> configs = new ArrayList<>();
+    /** Starts a process and returns the receiver of its commands; null if the processes run their main methods. */
+    public Supplier<Object> launcher;
+    /** True if all nodes run the same code with the same settings, so that they cannot choose their own addresses. */
+    public boolean identicalNodes;
+    public boolean realRemoting;
+    public int clients = DEFAULT_CLIENTS;
+    public Timing timing = Timing.SIMULATED;
+    public int maxCommands = Preferences.DEFAULT.commands();
+    public Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
+    public Limits limits;
+    public Predicate<States> ready;
+    public Duration settles = Duration.ZERO;
+    /** The share of executions with a fair end, or null if the scenario has not chosen it. */
+    public Double settleShare;
+    public Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
+    /** The function that renders messages in schedules, or null for the default text. */
+    public Function<Object, String> messageText;
+
+    final ClientCommands commands = new ClientCommands();
+    final List<Service<?>> services = new ArrayList<>();
+    /** The property that reads acknowledged commands back, or null. */
+    AcknowledgedCommands readBacks;
+
+    private final List<NodeSpec<?>> specs;
+    private final List<String> names;
+
+    public Definition(List<? extends NodeSpec<?>> nodes) {
+        if (nodes.isEmpty()) {
+            throw new IllegalArgumentException("a scenario needs at least one node: Scenario.of(node(…), …)");
+        }
+        Set<String> seen = new LinkedHashSet<>();
+        for (NodeSpec<?> node : nodes) {
+            if (node == null) {
+                throw new IllegalArgumentException("a node of the scenario is null; create it before Scenario.of(…)");
+            } else if (!seen.add(node.name())) {
+                throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; give each its own name");
+            } else if (node instanceof ChildActor) {
+                throw new IllegalArgumentException("'" + node.name() + "' is a child, and so no node; pass child(…) to"
+                        + " clientsSend, and its parent to Scenario.of");
+            } else if (node.getClass() != nodes.get(0).getClass()) {
+                throw new IllegalArgumentException("the node '" + node.name() + "' does not fit; the nodes must be"
+                        + " either all from node(…) or all from process(…)");
+            }
+        }
+        specs = List.copyOf(nodes);
+        names = List.copyOf(seen);
+        limits = hasProcesses() ? PROCESS_LIMITS : Limits.DEFAULT;
+    }
+
+    /** Returns the settings of a scenario, which has no public method for them. */
+    public static Definition of(Scenario scenario) {
+        return Internals.read(scenario, Definition.class);
+    }
+
+    /** Calls a scenario method, and assigns the stand-ins that it creates to the returned scenario. */
+    public static Scenario collectStandIns(Supplier<Scenario> method) {
+        List<Service<?>> created = new ArrayList<>();
+        STAND_INS.set(created);
+        try {
+            Scenario scenario = method.get();
+            if (scenario != null) {
+                of(scenario).services.addAll(created);
+            }
+            return scenario;
+        } finally {
+            STAND_INS.remove();
+        }
+    }
+
+    /** Called for each new stand-in. */
+    public static void created(Service<?> standIn) {
+        if (STAND_INS.get() != null) {
+            STAND_INS.get().add(standIn);
+        }
+    }
+
+    public List<Service<?>> services() {
+        return services;
+    }
+
+    /** Returns the nodes, in the order in which they start. */
+    public List<NodeSpec<?>> specs() {
+        return specs;
+    }
+
+    /** Returns the names of the nodes. */
+    public List<String> nodes() {
+        return names;
+    }
+
+    /** Returns true if the nodes are processes, and false if they are actors of one system. */
+    public boolean hasProcesses() {
+        return specs.get(0) instanceof ProcessSpec;
+    }
+
+    public ClientCommands clientCommands() {
+        return commands;
+    }
+
+    /** Returns the clients' commands, or null if there are none. */
+    public Commands commands() {
+        return commands.all();
+    }
+
+    /** Returns the length of a fair end, which lasts until the latest deadline of any property. */
+    public Duration fairEnd() {
+        return Stream.concat(Stream.of(settles), invariants.stream().map(Invariant::within))
+                .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** Throws if the length of a fair end is negative or too long. */
+    public static void checkFairEnd(String name, Duration length) {
+        if (length.isNegative() || length.toMillis() > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(name + " must lie between 0 and 2^31 ms, was " + length);
+        }
+    }
+
+    /** Returns the condition of {@link Scenario#readyWhen} for one execution, or null if there is none. */
+    public Predicate<Cluster> newReadiness() {
+        return ready == null ? null : new ReadyCondition(this);
+    }
+
+    /** Returns the settings of a search. By default, all executions have a fair end if a property has a deadline. */
+    public Preferences preferences() {
+        boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
+        double share = settleShare != null ? settleShare : live ? 1 : Preferences.DEFAULT.settleShare();
+        return new Preferences(timing, maxCommands, weights, maxClockSkew, share, limits,
+                hasProcesses() ? CLUSTER_REACTION : Preferences.DEFAULT.reaction());
+    }
+
+    /** Declares the options that every scenario with processes has, and applies the user's settings. */
+    public void apply(ScenarioSetup setup) {
+        if (hasProcesses()) {
+            realRemoting |= setup.option("remoting", "Heddle's fast transport, or Akka's own on the simulated TCP",
+                    Remoting.FAST) == Remoting.REAL;
+        }
+    }
+
+    private enum Remoting {
+        FAST, REAL
+    }
+}

@@ -1,0 +1,183 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.Commands;
+import dev.heddle.api.Draws;
+import dev.heddle.api.internal.command.Addresses;
+import dev.heddle.api.internal.command.CommandText;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.ObjectText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+
+/**
+ * Commands that a scenario creates as objects. The text of a command for a child actor begins with the child's path, as
+ * in {@code /carts/cart-1 Add[item=2]}.
+ */
+final class DrawnCommands implements Commands {
+    /** The number of sample commands of each kind. Schedules can use the simple names of the samples' classes. */
+    private static final int SAMPLES = 20;
+    /** The maximum number of characters of a command, which takes one line of a schedule. */
+    private static final int MAX_LENGTH = 100_000;
+    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
+    private final List<CommandSource> commands;
+    private final BiFunction<Draws, Client, ?> probe;
+    private final CommandText texts;
+    private final Client nobody;
+    /** The sources of sampled commands, by the text of the command without its numbers. */
+    private final Map<String, Set<CommandSource>> sources = new HashMap<>();
+
+    private record Sample(Object message, CommandSource source) {}
+
+    /** @param probe makes a command that a healthy system answers; null if there is none */
+    DrawnCommands(List<CommandSource> commands, BiFunction<Draws, Client, ?> probe, ClassLoader loader,
+            Addresses addresses) {
+        nobody = addresses.nobody();
+        this.commands = List.copyOf(commands);
+        this.probe = probe;
+        List<Sample> samples = new ArrayList<>();
+        Set<Class<?>> types = new LinkedHashSet<>();
+        for (int i = 0; i < SAMPLES; i++) {
+            for (CommandSource command : commands) {
+                Object message = message(command, new RandomDraws(new Rng(i), i));
+                types.add(message.getClass());
+                samples.add(new Sample(message, command));
+            }
+        }
+        texts = new CommandText(List.copyOf(types), loader, addresses);
+        for (Sample sample : samples) {
+            String text = write(sample.message());
+            for (String shape : List.of(shape(text), kind(text))) {
+                sources.computeIfAbsent(shape, s -> new HashSet<>()).add(sample.source());
+            }
+        }
+    }
+
+    /** Returns a command's text without its numbers, which differ from draw to draw. */
+    private static String shape(String text) {
+        return NUMBER.matcher(text).replaceAll("#");
+    }
+
+    /** Returns the name of a command's class, or the whole text of a string. */
+    private static String kind(String text) {
+        return text.split("[\\[({]", 2)[0];
+    }
+
+    private Object message(CommandSource command, Draws draws) {
+        Object message;
+        try {
+            message = command.message().apply(draws, nobody);
+        } catch (HookError known) {
+            throw known;
+        } catch (RuntimeException | Error e) {
+            throw HookError.threw("a command for " + String.join(", ", command.nodes()), e);
+        }
+        if (message == null) {
+            throw new IllegalArgumentException(
+                    "a command for " + String.join(", ", command.nodes()) + " is null; return a message");
+        }
+        return message;
+    }
+
+    @Override
+    public String next(Draws draws) {
+        CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
+        return write(source.receiver(), message(source, draws));
+    }
+
+    /** Returns the text of a command for the actor with a path. */
+    private String write(String receiver, Object message) {
+        return receiver.isEmpty() ? write(message) : "/" + receiver + " " + write(message);
+    }
+
+    private String write(Object message) {
+        String text;
+        try {
+            text = texts.write(message);
+        } catch (IllegalArgumentException e) {
+            throw HookError.wrong("a command", "cannot be written to schedules: " + e.getMessage());
+        }
+        if (text.length() > MAX_LENGTH) {
+            throw HookError.wrong("a command", "cannot be written to schedules: it has " + text.length()
+                    + " characters; use at most " + MAX_LENGTH);
+        }
+        // Without quotes, a string such as "/join room" would name a receiver.
+        return receiver(text).isEmpty() ? text : CommandText.quote(text);
+    }
+
+    /** A command that matches no sample may be sent to any node. */
+    @Override
+    public boolean sends(String text, String node) {
+        String path = receiver(text);
+        String command = path.isEmpty() ? text : text.substring(path.length() + 2);
+        Set<CommandSource> known = sourcesOf(command);
+        return known.isEmpty() || known.stream()
+                .anyMatch(source -> source.receiver().equals(path) && source.nodes().contains(node));
+    }
+
+    @Override
+    public boolean addresses(String node) {
+        return commands.stream().anyMatch(command -> command.nodes().contains(node));
+    }
+
+    @Override
+    public String probe(int count) {
+        return probe == null ? null : route(probe.apply(new RandomDraws(new Rng(count), count), nobody), "");
+    }
+
+    /**
+     * Returns the text of a message for an actor that gets such commands.
+     *
+     * @param preferred the path of the actor to use, unless such commands go only to other actors
+     */
+    String route(Object message, String preferred) {
+        Set<CommandSource> known = sourcesOf(write(message));
+        List<String> paths = commands.stream().filter(source -> known.isEmpty() || known.contains(source))
+                .map(CommandSource::receiver).toList();
+        return write(paths.contains(preferred) ? preferred : paths.get(0), message);
+    }
+
+    /** Returns the sources that make commands like this one. */
+    private Set<CommandSource> sourcesOf(String command) {
+        return sources.getOrDefault(shape(command), sources.getOrDefault(kind(command), Set.of()));
+    }
+
+    @Override
+    public String receiver(String text) {
+        return text.startsWith("/") && text.indexOf(' ') > 0 ? text.substring(1, text.indexOf(' ')) : "";
+    }
+
+    @Override
+    public Object message(String text, Client client) {
+        String path = receiver(text);
+        return texts.read(path.isEmpty() ? text : text.substring(path.length() + 2), client::address);
+    }
+
+    /** Answers are written like commands, so that properties can read them. */
+    @Override
+    public String response(Object message) {
+        try {
+            return texts.write(message);
+        } catch (RuntimeException notReadable) {
+            return ObjectText.of(message);
+        }
+    }
+
+    /** Returns the answer with this text, or the text itself if the answer cannot be read back. */
+    Object read(String text) {
+        try {
+            return texts.read(text, type -> null);
+        } catch (IllegalArgumentException notReadable) {
+            return text;
+        }
+    }
+}

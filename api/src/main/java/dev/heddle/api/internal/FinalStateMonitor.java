@@ -1,0 +1,72 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.jvm.LockedStateException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Checks a {@link Scenario#eventually} property. Reading a node whose actor has stopped violates the property. */
+public final class FinalStateMonitor implements FairEndMonitor {
+    private final String id;
+    private final Definition scenario;
+    private final Predicate<States> property;
+    private final boolean remembers;
+    private final AnswerHistory history;
+
+    /** @param remembers true to evaluate the property after each step, too, so that it can remember earlier states */
+    public FinalStateMonitor(String id, Definition scenario, Predicate<States> property, boolean remembers) {
+        this.id = id;
+        this.scenario = scenario;
+        this.property = property;
+        this.remembers = remembers;
+        history = new AnswerHistory(scenario);
+    }
+
+    @Override
+    public Violation afterStep(Cluster cluster, int acted) {
+        if (remembers && acted >= 0) {
+            holds(cluster);
+        }
+        return null;
+    }
+
+    @Override
+    public boolean awaits(Cluster cluster) {
+        return isOwedBy(cluster) && !holds(cluster);
+    }
+
+    /** Evaluates the property without building the violation's text, which is slow. */
+    private boolean holds(Cluster cluster) {
+        try {
+            return property.test(states(cluster));
+        } catch (ReadStates.NodeDownException | LockedStateException unread) {
+            return false;
+        }
+    }
+
+    @Override
+    public Violation unmet(Cluster cluster) {
+        ReadStates states = states(cluster);
+        try {
+            return property.test(states) ? null : states.violation(id);
+        } catch (ReadStates.NodeDownException down) {
+            return Violation.of(id, List.of(down.node()), "the actor of " + down.node() + " has stopped");
+        }
+    }
+
+    @Override
+    public Map<String, String> readings(Cluster cluster) {
+        ReadStates states = states(cluster);
+        states.violates(property);
+        return states.readings(false);
+    }
+
+    private ReadStates states(Cluster cluster) {
+        return new ReadStates(cluster, scenario.nodes(), history);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.SequentialModel;
+import dev.heddle.invariants.linearizability.SequentialSpec;
+import java.util.HashMap;
+import java.util.Map;
+
+/** A {@link SequentialModel} as a specification over the texts of commands. */
+public final class ModelSpec<S> implements SequentialSpec<S> {
+    /** The size of the cache of parsed commands. Searches apply the same few commands repeatedly. */
+    private static final int MAX_KNOWN = 1_000;
+
+    private final Definition scenario;
+    private final S initial;
+    private final SequentialModel<S> model;
+    private final Map<String, Object> messages = new HashMap<>();
+
+    public ModelSpec(Definition scenario, S initial, SequentialModel<S> model) {
+        this.scenario = scenario;
+        this.initial = initial;
+        this.model = model;
+    }
+
+    @Override
+    public S initial() {
+        return initial;
+    }
+
+    @Override
+    public S step(S state, String command, String answer) {
+        if (messages.size() > MAX_KNOWN) {
+            messages.clear();
+        }
+        Object message = messages.computeIfAbsent(
+                command, text -> scenario.commands().message(text, scenario.commands.nobody()));
+        return model.step(state, message, answer);
+    }
+}

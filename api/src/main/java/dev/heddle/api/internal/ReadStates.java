@@ -1,0 +1,246 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.Service;
+import dev.heddle.api.StandIn;
+import dev.heddle.api.States;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Violation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The states of all nodes after a step, as a property reads them. */
+public final class ReadStates implements States {
+    private static final String CLIENTS = "clients";
+    /** The number of most recent answers that a violation shows. */
+    private static final int MAX_SHOWN = 3;
+    /** The number of starts in the view of a service, which runs on no node. */
+    private static final int SERVICE = 0;
+
+    private final Cluster cluster;
+    private final List<String> nodes;
+    private final AnswerHistory history;
+    private final Map<String, Object> read = new LinkedHashMap<>();
+    /** The memory of a property that has one, or null. */
+    private Object memory;
+    private boolean betweenHandlers;
+
+    /** @param nodes the names of the cluster's nodes, by index */
+    ReadStates(Cluster cluster, List<String> nodes, AnswerHistory history) {
+        this.history = history;
+        this.cluster = cluster;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Treats an actor that waits in the middle of a handler like a node that is down: reading it stops the evaluation.
+     */
+    ReadStates onlyBetweenHandlers() {
+        betweenHandlers = true;
+        return this;
+    }
+
+    private void requireBetweenHandlers(int node, Object state) {
+        if (betweenHandlers && cluster.isInHandler(node, state)) {
+            throw new NodeDownException(nodes.get(node));
+        }
+    }
+
+    /** Stops the evaluation of a property that reads a node without a running actor. */
+    static final class NodeDownException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final String node;
+
+        NodeDownException(String node) {
+            super(node + " is down", null, false, false);
+            this.node = node;
+        }
+
+        String node() {
+            return node;
+        }
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <S> S of(NodeSpec<S> node) {
+        NodeView view = view(node);
+        read.put(node.name(), view);
+        return (S) (view instanceof ActorView actor ? actor.state() : view);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T> T field(NodeSpec<?> node, String name) {
+        Object value = actorView(node).field(name);
+        read.put(node.name() + "." + name, value);
+        return (T) value;
+    }
+
+    @Override
+    public <S> S of(Service<S> service) {
+        if (!(service instanceof StandIn) && !history.scenario().services.contains(service)) {
+            throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
+                    + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
+        }
+        S state = service.state();
+        read.put(service.toString(), new ActorView(state, state, SERVICE));
+        return state;
+    }
+
+    @Override
+    public boolean isUp(NodeSpec<?> node) {
+        boolean up = cluster.view(index(node)) != null;
+        read.put(node.name(), up ? "up" : "down");
+        return up;
+    }
+
+    @Override
+    public int crashes(NodeSpec<?> node) {
+        int crashes = actorView(node).starts() - 1;
+        if (crashes > 0) {
+            read.put(node.name() + ".crashes", crashes);
+        }
+        return crashes;
+    }
+
+    @Override
+    public <T> List<T> all(Class<T> type) {
+        List<T> found = new ArrayList<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            NodeView view = cluster.view(node);
+            List<Object> actors = view instanceof ProcessView own ? own.objects()
+                    : view instanceof ActorView actor ? List.of(actor.state())
+                            : List.of();
+            for (Object actor : actors) {
+                if (type.isInstance(actor)) {
+                    requireBetweenHandlers(node, actor);
+                    found.add(type.cast(actor));
+                    read.put(type.getSimpleName() + " on " + nodes.get(node), new ActorView(actor, actor, 1));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns the views of the running processes, by the names of their nodes. */
+    public Map<String, ProcessView> processes() {
+        Map<String, ProcessView> views = new LinkedHashMap<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            if (cluster.view(node) instanceof ProcessView view) {
+                views.put(nodes.get(node), view);
+            }
+        }
+        return views;
+    }
+
+    /** Records a value for the text of a violation, and returns it. */
+    public <T> T read(String name, T value) {
+        read.put(name, value);
+        return value;
+    }
+
+    private ActorView actorView(NodeSpec<?> node) {
+        if (view(node) instanceof ActorView actor) {
+            return actor;
+        }
+        throw new IllegalArgumentException(
+                "the state of '" + node.name() + "' is no actor; read it with of(…) or all(…)");
+    }
+
+    private NodeView view(NodeSpec<?> node) {
+        NodeView view = cluster.view(index(node));
+        if (view == null) {
+            throw new NodeDownException(node.name());
+        }
+        requireBetweenHandlers(index(node), view);
+        return view;
+    }
+
+    private int index(NodeSpec<?> node) {
+        int index = nodes.indexOf(node.name());
+        if (index < 0) {
+            throw HookError.wrong("a property", "reads '" + node.name() + "', which is not a node of the scenario"
+                    + " (nodes: " + String.join(", ", nodes) + "); add it to Scenario.of(…)");
+        }
+        return index;
+    }
+
+    @Override
+    public <T> List<T> answers(Class<T> type) {
+        List<T> answers = history.upTo(cluster).stream().filter(type::isInstance).map(type::cast).toList();
+        read.put(CLIENTS, answers);
+        return answers;
+    }
+
+    /** Returns the violation of a property, with the values that were read. */
+    Violation violation(String id) {
+        List<String> names = read.keySet().stream().map(name -> name.split("\\.")[0]).filter(nodes::contains).toList();
+        if (memory != null) {
+            read.put("memory", memory);
+        }
+        String values = read.entrySet().stream().map(this::describe).collect(Collectors.joining("; "));
+        return Violation.of(id, names, values.isEmpty() ? "the property does not hold" : values);
+    }
+
+    /** Evaluates a property for its {@link #readings}. Returns true if it was evaluated and does not hold. */
+    boolean violates(Predicate<States> property) {
+        try {
+            return !property.test(this);
+        } catch (RuntimeException unread) {
+            // A property for the end may fail on an earlier state. The values that were read up to then are valid.
+            return false;
+        }
+    }
+
+    /**
+     * Returns the values that have been read, with each field of an actor on its own. Rendering an actor is slow, and
+     * most steps of a cluster are Akka's own. So actors are left out after such a step, unless it is the last.
+     */
+    Map<String, String> readings(boolean lastStep) {
+        if (!lastStep && !cluster.ranApplication()) {
+            read.values().removeIf(value -> value instanceof ActorView view && view.starts() != SERVICE);
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        read.forEach((name, value) -> {
+            if (value instanceof ActorView view && view.state() instanceof Map<?, ?> parts) {
+                parts.forEach((key, part) -> texts.put(name + " " + key, cluster.text(part)));
+            } else if (value instanceof NodeView view) {
+                view.fields((field, part) -> texts.put(name + " " + field, cluster.text(part)));
+            } else if (!name.equals(CLIENTS)) {
+                texts.put(name, cluster.text(value));
+            }
+        });
+        return texts;
+    }
+
+    private String describe(Map.Entry<String, Object> read) {
+        if (read.getValue() instanceof NodeView view) {
+            return read.getKey() + " " + ActorView.describe(view, cluster::text);
+        } else if (!read.getKey().equals(CLIENTS)) {
+            return read.getKey() + " is " + cluster.text(read.getValue());
+        }
+        List<?> answers = (List<?>) read.getValue();
+        int unshown = Math.max(0, answers.size() - MAX_SHOWN);
+        return "clients were told " + (unshown == 0 ? "" : "… ")
+                + cluster.text(answers.subList(unshown, answers.size()));
+    }
+
+    /** Returns a property that has a new memory, which the text of its violation shows. */
+    public static <M> Predicate<States> remembering(Supplier<M> memory, BiPredicate<M, States> property) {
+        M ofExecution = memory.get();
+        return states -> {
+            ((ReadStates) states).memory = ofExecution;
+            return property.test(ofExecution, states);
+        };
+    }
+}

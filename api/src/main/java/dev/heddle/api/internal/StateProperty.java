@@ -1,0 +1,61 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.jvm.LockedStateException;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * A {@link Scenario#always} property, checked after each step.
+ *
+ * @param property returns a new function for each execution
+ */
+public record StateProperty(String id, Definition scenario, Supplier<Predicate<States>> property) implements Invariant {
+    @Override
+    public Monitor newMonitor() {
+        return new PropertyMonitor();
+    }
+
+    @Override
+    public String needs() {
+        return "a moment at which all nodes that it reads are up";
+    }
+
+    private final class PropertyMonitor implements Monitor {
+        private final Predicate<States> holds = property.get();
+        private final AnswerHistory history = new AnswerHistory(scenario);
+        private boolean judged;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            if (acted < 0) {
+                return null;
+            }
+            ReadStates states = new ReadStates(cluster, scenario.nodes(), history).onlyBetweenHandlers();
+            try {
+                boolean healthy = holds.test(states);
+                judged = true;
+                return healthy ? null : states.violation(id);
+            } catch (ReadStates.NodeDownException | LockedStateException unread) {
+                return null;
+            }
+        }
+
+        @Override
+        public boolean judged() {
+            return judged;
+        }
+
+        @Override
+        public Map<String, String> readings(Cluster cluster) {
+            ReadStates states = new ReadStates(cluster, scenario.nodes(), history);
+            return states.readings(states.violates(holds));
+        }
+    }
+}

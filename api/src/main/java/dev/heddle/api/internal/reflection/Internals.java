@@ -1,0 +1,49 @@
+package dev.heddle.api.internal.reflection;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Access to private fields and methods. */
+public final class Internals {
+    private Internals() {}
+
+    public static Object read(Object object, String name) {
+        try {
+            return read(object, object.getClass().getDeclaredField(name));
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("cannot read the field " + object.getClass() + "." + name, e);
+        }
+    }
+
+    /** Returns the value of the first field with this type in the object's class or its superclasses. */
+    public static <T> T read(Object object, Class<T> type) {
+        Field field = Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
+                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .filter(candidate -> candidate.getType() == type).findFirst()
+                .orElseThrow(() -> new IllegalStateException(object.getClass() + " has no field of " + type));
+        return type.cast(read(object, field));
+    }
+
+    /** Returns the value of a field, which may be private. */
+    public static Object read(Object object, Field field) {
+        try {
+            field.setAccessible(true);
+            return field.get(object);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot read the field " + field, e);
+        }
+    }
+
+    /** Calls a method, and passes on its exceptions as they are. */
+    public static Object call(Method method, Object receiver, Object[] arguments) throws Throwable {
+        try {
+            method.setAccessible(true);
+            return method.invoke(receiver, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+}

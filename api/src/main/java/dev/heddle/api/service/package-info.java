@@ -1,0 +1,5 @@
+/** Ready-made simulated services, to pass to {@code Scenario.uses}. */
+@NullMarked
+package dev.heddle.api.service;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package dev.heddle.akka.aspects;
+
+import akka.actor.ActorCell;
+import akka.actor.dungeon.FaultHandling;
+import akka.dispatch.Envelope;
+import akka.dispatch.sysmsg.SystemMessage;
+import dev.heddle.akka.actor.ActorAdvice;
+import dev.heddle.akka.actor.ControlledCell;
+import dev.heddle.akka.actor.ScheduledMailbox;
+import dev.heddle.loading.Advises;
+
+/** Advice on the code that runs actors: it identifies the running actor, which is the real sender of its messages. */
+public aspect Acting {
+    declare parents : ActorCell implements ControlledCell;
+
+    private transient ScheduledMailbox ActorCell.scheduledMailbox;
+
+    public ScheduledMailbox ActorCell.scheduledMailbox() {
+        return scheduledMailbox;
+    }
+
+    public void ActorCell.scheduledMailbox(ScheduledMailbox mailbox) {
+        scheduledMailbox = mailbox;
+    }
+
+    @Advises(value = "akka.actor.ActorCell", method = "invoke")
+    before(ActorCell cell) : execution(void ActorCell.invoke(Envelope)) && this(cell) {
+        ActorAdvice.enters(cell);
+    }
+
+    @Advises(value = "akka.actor.ActorCell", method = "systemInvoke")
+    before(ActorCell cell) : execution(void ActorCell.systemInvoke(SystemMessage)) && this(cell) {
+        ActorAdvice.enters(cell);
+    }
+
+    @Advises(value = "akka.actor.ActorCell", method = "invoke")
+    after(ActorCell cell) : (execution(void ActorCell.invoke(Envelope))
+            || execution(void ActorCell.systemInvoke(SystemMessage))) && this(cell) {
+        ActorAdvice.leaves(cell);
+    }
+
+    /**
+     * Lets the engine inject an exception. Supervision handles an exception thrown here, but would not handle one from
+     * the advice on {@code invoke}.
+     */
+    @Advises(value = "akka.actor.ActorCell", method = "receiveMessage")
+    before(ActorCell cell) : execution(void ActorCell.receiveMessage(Object)) && this(cell) {
+        ActorAdvice.receives(cell);
+    }
+
+    /** Advises the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */
+    @Advises(value = "akka.actor.dungeon.FaultHandling", method = "handleInvokeFailure")
+    before(ActorCell cell, Throwable thrown) : execution(void FaultHandling.handleInvokeFailure(..))
+            && within(FaultHandling) && this(cell) && args(*, thrown) {
+        ActorAdvice.threw(cell, thrown);
+    }
+
+    /** If its journal fails or rejects an event, a persistent actor only logs the cause. */
+    @Advises(value = "akka.persistence.Eventsourced*",
+            method = {"onRecoveryFailure", "onPersistFailure", "onPersistRejected"})
+    before(Throwable cause) :
+            (call(void *.onRecoveryFailure(Throwable, ..)) || call(void *.onPersistFailure(Throwable, ..))
+            || call(void *.onPersistRejected(Throwable, ..)))
+            && within(akka.persistence..*) && args(cause, ..) {
+        ActorAdvice.supervised(cause);
+    }
+
+    /** Typed supervision catches exceptions before the cell does. */
+    @Advises(value = "akka.actor.typed.internal.AbstractSupervisor", method = "log")
+    before(Throwable thrown) :
+            execution(void akka.actor.typed..AbstractSupervisor.log(*, Throwable, ..)) && args(*, thrown, ..) {
+        ActorAdvice.supervised(thrown);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.heddle.akka.aspects;
+
+import akka.actor.ActorRef;
+import akka.pattern.PromiseActorRef;
+import dev.heddle.akka.shared.SharedAdvice;
+import dev.heddle.loading.Advises;
+
+/** Advice on the answers to {@code ask}, which bypass all dispatchers. */
+public aspect Asking {
+    @Advises(value = "akka.pattern.PromiseActorRef", method = "<init>")
+    after(PromiseActorRef ask) returning : execution(PromiseActorRef.new(..)) && this(ask) {
+        SharedAdvice.asked(ask);
+    }
+
+    @Advises(value = "akka.pattern.PromiseActorRef", method = "$bang")
+    void around(PromiseActorRef ask, Object message, ActorRef sender) :
+            execution(void PromiseActorRef.$bang(Object, ActorRef)) && this(ask) && args(message, sender) {
+        if (!SharedAdvice.divertsAnswer(ask, message, sender)) {
+            proceed(ask, message, sender);
+        }
+    }
+}

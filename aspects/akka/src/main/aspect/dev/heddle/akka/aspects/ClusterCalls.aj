@@ -1,0 +1,31 @@
+package dev.heddle.akka.aspects;
+
+import akka.cluster.UniqueAddress;
+import com.typesafe.config.Config;
+import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.akka.process.ProcessAdvice;
+import dev.heddle.loading.Advises;
+import scala.collection.immutable.Set;
+
+/** Advice that caches results of Akka Cluster's configuration checks, and records what its resolver decides. */
+public aspect ClusterCalls {
+    @Advises(value = "akka.cluster.JoinConfigCompatChecker$", method = "removeSensitiveKeys")
+    Object around(Config config) :
+            execution(* akka.cluster.JoinConfigCompatChecker*.removeSensitiveKeys(Config, ..)) && args(config, ..) {
+        ConfigResults known = ProcessAdvice.configResults();
+        return known == null ? proceed(config) : known.keys(config, () -> proceed(config));
+    }
+
+    @Advises(value = "akka.cluster.JoinConfigCompatChecker$", method = "filterWithKeys")
+    Object around(Object keys, Config config) :
+            execution(* akka.cluster.JoinConfigCompatChecker*.filterWithKeys(..)) && args(keys, config) {
+        ConfigResults known = ProcessAdvice.configResults();
+        return known == null ? proceed(keys, config) : known.filtered(keys, config, () -> proceed(keys, config));
+    }
+
+    @Advises(value = "akka.cluster.sbr.SplitBrainResolverBase", method = "observeDecision")
+    before(Object decision, Set<UniqueAddress> members) :
+            execution(void akka.cluster.sbr..*.observeDecision(..)) && args(decision, members, ..) {
+        ProcessAdvice.removes(decision, members);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.heddle.akka.aspects;
+
+import akka.actor.ActorCell;
+import akka.actor.UnstartedCell;
+import akka.actor.dungeon.Dispatch;
+import akka.dispatch.Dispatcher;
+import akka.dispatch.Envelope;
+import akka.dispatch.MessageDispatcher;
+import akka.dispatch.TaskInvocation;
+import akka.dispatch.sysmsg.SystemMessage;
+import dev.heddle.akka.actor.ActorAdvice;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.ControlledDispatcher;
+import dev.heddle.akka.actor.DispatcherThreads;
+import dev.heddle.akka.shared.SharedAdvice;
+import dev.heddle.loading.Advises;
+
+/** Advice on the work that dispatchers would run on their own threads: mailboxes and tasks. */
+public aspect Dispatching {
+    declare parents : MessageDispatcher implements ControlledDispatcher;
+
+    private transient ActorHost MessageDispatcher.host;
+    private transient DispatcherThreads MessageDispatcher.threads;
+
+    public ActorHost MessageDispatcher.host() {
+        return host;
+    }
+
+    public DispatcherThreads MessageDispatcher.threads() {
+        return threads;
+    }
+
+    @Advises(value = "akka.dispatch.MessageDispatcher", method = "<init>")
+    after(MessageDispatcher dispatcher) returning : execution(MessageDispatcher.new(..)) && this(dispatcher) {
+        dispatcher.host = ActorHost.current();
+        dispatcher.threads = new DispatcherThreads(dispatcher, dispatcher.host != null && dispatcher.host.runsTests());
+    }
+
+    @Advises(value = "akka.actor.dungeon.Dispatch", method = "dispatch")
+    void around(MessageDispatcher dispatcher, ActorCell receiver, Envelope envelope) :
+            call(void MessageDispatcher.dispatch(ActorCell, Envelope)) && within(Dispatch)
+            && target(dispatcher) && args(receiver, envelope) {
+        if (ActorAdvice.sends(dispatcher, receiver, envelope)) {
+            proceed(dispatcher, receiver, envelope);
+            ActorAdvice.sent(receiver);
+        }
+    }
+
+    @Advises(value = "akka.actor.dungeon.Dispatch", method = "systemDispatch")
+    void around(ActorCell receiver, SystemMessage message) :
+            call(void MessageDispatcher.systemDispatch(ActorCell, SystemMessage)) && within(Dispatch)
+            && args(receiver, message) {
+        if (!SharedAdvice.redirects(receiver, message)) {
+            ActorAdvice.addresses(receiver, message);
+            proceed(receiver, message);
+            ActorAdvice.sent(receiver);
+        }
+    }
+
+    /** A top-level actor keeps its first messages in a temporary cell, until its guardian has started it. */
+    @Advises(value = "akka.actor.UnstartedCell", method = "sendMessage")
+    before(UnstartedCell receiver, Envelope envelope) :
+            execution(void UnstartedCell.sendMessage(Envelope)) && this(receiver) && args(envelope) {
+        ActorAdvice.addresses(receiver, envelope.message());
+    }
+
+    @Advises(value = "akka.dispatch.Dispatcher", method = "registerForExecution")
+    void around(Dispatcher dispatcher, Runnable mailbox) : call(void *.execute(Runnable))
+            && withincode(* Dispatcher.registerForExecution(..)) && this(dispatcher) && args(mailbox) {
+        if (!ActorAdvice.executes(dispatcher, mailbox)) {
+            proceed(dispatcher, mailbox);
+        }
+    }
+
+    @Advises(value = "akka.dispatch.Dispatcher", method = "executeTask")
+    void around(Dispatcher dispatcher, TaskInvocation task) :
+            execution(void Dispatcher.executeTask(TaskInvocation)) && this(dispatcher) && args(task) {
+        if (!ActorAdvice.executes(dispatcher, task)) {
+            proceed(dispatcher, task);
+        }
+    }
+}

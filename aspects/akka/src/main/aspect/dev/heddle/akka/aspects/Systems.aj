@@ -1,0 +1,121 @@
+package dev.heddle.akka.aspects;
+
+import akka.actor.ActorContext;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.actor.ActorSystemImpl;
+import akka.actor.LocalActorRefProvider;
+import akka.actor.SupervisorStrategy;
+import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.cluster.RemotingAdvice;
+import dev.heddle.akka.process.ProcessAdvice;
+import dev.heddle.akka.runtime.Extensions;
+import dev.heddle.akka.runtime.Manifests;
+import dev.heddle.akka.shared.SharedAdvice;
+import dev.heddle.loading.Advises;
+import java.io.InputStream;
+import java.net.URL;
+import java.util.function.Supplier;
+import java.util.jar.Manifest;
+
+/** Advice on the start and the end of an actor system, and on the actors that Akka creates for itself. */
+public aspect Systems {
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "<init>")
+    before() : execution(ActorSystemImpl.new(..)) {
+        SharedAdvice.createsSystem();
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "<init>")
+    ActorSystem.Settings around(ClassLoader loader, Config config, String name) :
+            call(ActorSystem.Settings.new(..)) && within(ActorSystemImpl) && args(loader, config, name, *) {
+        return proceed(loader, ProcessAdvice.config(loader, config, name), name);
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "start")
+    after(ActorSystemImpl system) returning : execution(* ActorSystemImpl.start()) && this(system) {
+        ProcessAdvice.systemCreated(system);
+    }
+
+    @Advises(value = "akka.util.ManifestInfo", method = "openStream")
+    InputStream around(URL manifest) :
+            call(InputStream URL.openStream()) && target(manifest) && within(akka.util.ManifestInfo) {
+        return Manifests.open(manifest);
+    }
+
+    @Advises(value = "akka.util.ManifestInfo", method = "<init>")
+    Manifest around(InputStream in) : call(Manifest.new(InputStream)) && args(in) && within(akka.util.ManifestInfo) {
+        return Manifests.parse(in);
+    }
+
+    /** Also advises {@code finalTerminate}, because coordinated shutdown calls it directly. */
+    @Advises(value = "akka.actor.ActorSystemImpl", method = {"terminate", "finalTerminate"})
+    before(ActorSystemImpl system) :
+            (execution(* ActorSystemImpl.terminate()) || execution(* ActorSystemImpl.finalTerminate()))
+            && this(system) {
+        SharedAdvice.terminatesSystem();
+        RemotingAdvice.terminates(system);
+    }
+
+    /** Stops only the node if an actor throws an {@code Error}. The guardian would terminate the whole system. */
+    @Advises(value = "akka.actor.SupervisorStrategy", method = "handleFailure")
+    boolean around(ActorContext supervisor, ActorRef child) :
+            execution(boolean SupervisorStrategy.handleFailure(..)) && args(supervisor, child, ..) {
+        return proceed(supervisor, child) || SharedAdvice.endsNode(supervisor, child);
+    }
+
+    /** The systems of a scenario log to the record of the execution, so they need no loggers. */
+    @Advises(value = "akka.actor.LocalActorRefProvider", method = "startDefaultLoggers")
+    void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
+        if (!ActorHost.runsScenario()) {
+            proceed();
+        }
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "createExtension")
+    Object around(final Object id) : call(* *.createExtension(..)) && target(id) && within(ActorSystemImpl) {
+        return SharedAdvice.createExtension(id, new Supplier<Object>() {
+            public Object get() {
+                Extensions.requireSupported(id, SharedAdvice.isShared());
+                return proceed(id);
+            }
+        });
+    }
+
+    @Advises(value = "akka.actor.typed.internal.ExtensionsImpl", method = "createExtension")
+    Object around(final Object id) :
+            call(* *.createExtension(..)) && target(id) && within(akka.actor.typed.internal.ExtensionsImpl) {
+        return SharedAdvice.createExtension(id, new Supplier<Object>() {
+            public Object get() {
+                return proceed(id);
+            }
+        });
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "systemActorOf")
+    Object around() : execution(* ActorSystemImpl.systemActorOf(..)) {
+        Object actor = SharedAdvice.inBackground(new Supplier<Object>() {
+            public Object get() {
+                return proceed();
+            }
+        });
+        SharedAdvice.afterBackgroundWork();
+        return actor;
+    }
+
+    @Advises(value = "akka.actor.ActorSystemImpl", method = "registerExtension")
+    after() returning : execution(* ActorSystemImpl.registerExtension(..)) {
+        SharedAdvice.afterBackgroundWork();
+    }
+
+    @Advises(value = "akka.actor.typed.internal.ExtensionsImpl", method = "registerExtension")
+    after() returning : execution(* akka.actor.typed.internal.ExtensionsImpl.registerExtension(..)) {
+        SharedAdvice.afterBackgroundWork();
+    }
+
+    /** Records actors that the application starts with {@code systemActorOf}, to tell them from Akka's own. */
+    @Advises(value = "akka.actor.typed.internal.adapter.ActorSystemAdapter", method = "systemActorOf")
+    after() returning (Object actor) : execution(* akka.actor.typed..ActorSystemAdapter.systemActorOf(..)) {
+        ProcessAdvice.startedActor(actor);
+    }
+}

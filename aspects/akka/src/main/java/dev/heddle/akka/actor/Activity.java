@@ -1,0 +1,116 @@
+package dev.heddle.akka.actor;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The adapter's state of one thread: the actor that it runs, and the message or timer that it is passing on. */
+public final class Activity {
+    private final SimulatedThread thread;
+    /** A stack of the values that {@link #leave} restores: for each nested handler, an actor and then an owner. */
+    private final List<Object> outer = new ArrayList<>();
+    private ActorIdentity actor;
+    private Pending arriving;
+    private Handler handler;
+    private Object timerKey;
+    private int extensions;
+
+    /** One run of a handler, a task or a timer. */
+    public static final class Handler {
+        private Endpoint client;
+
+        /** Returns the client that the handler has answered, or null. */
+        public Endpoint client() {
+            return client;
+        }
+    }
+
+    private Activity(SimulatedThread thread) {
+        this.thread = thread;
+    }
+
+    /** Returns the activity of the calling thread, or null if it runs no code under test. */
+    public static Activity current() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && thread.attachment() == null) {
+            thread.attach(new Activity(thread));
+        }
+        return thread == null ? null : (Activity) thread.attachment();
+    }
+
+    /**
+     * Runs code that passes an arrived message or a fired timer on to an actor. The first message that the code sends
+     * within the node reuses the engine's record {@code arrived}, instead of getting a new record.
+     */
+    public static void passOn(Pending arrived, Runnable code) {
+        Activity activity = current();
+        activity.arriving = arrived;
+        activity.beginHandler();
+        try {
+            code.run();
+        } finally {
+            activity.arriving = null;
+        }
+    }
+
+    /** Returns and clears the message or timer that is being passed on to this node. Returns null if there is none. */
+    Pending takeArriving(Node node) {
+        Pending taken = arriving != null && arriving.receiver().node() == node ? arriving : null;
+        arriving = taken == null ? arriving : null;
+        return taken;
+    }
+
+    /** Returns the running actor, or null. */
+    public ActorIdentity actor() {
+        return actor;
+    }
+
+    void enter(ActorIdentity entered) {
+        outer.add(actor);
+        outer.add(thread.owner());
+        actor = entered;
+        entered.depth++;
+        if (entered.endpoint() != null) {
+            thread.owner(entered.endpoint());
+        }
+        beginHandler();
+    }
+
+    void leave() {
+        actor.depth--;
+        thread.owner((Endpoint) outer.remove(outer.size() - 1));
+        actor = (ActorIdentity) outer.remove(outer.size() - 1);
+        beginHandler();
+    }
+
+    /** Starts a new run of a handler: the next call of {@link #handler} returns a new object. */
+    public void beginHandler() {
+        handler = null;
+    }
+
+    /** Returns the current run of a handler, and creates it on first use. */
+    public Handler handler() {
+        handler = handler == null ? new Handler() : handler;
+        return handler;
+    }
+
+    void answered(Endpoint client) {
+        handler().client = client;
+    }
+
+    /** Sets the key of the typed actor's timer that is armed next, and returns the previous key or null. */
+    public Object timerKey(Object key) {
+        Object previous = timerKey;
+        timerKey = key;
+        return previous;
+    }
+
+    /** Adds {@code change} to the number of extensions that the thread is creating, and returns the new number. */
+    public int extensions(int change) {
+        extensions += change;
+        return extensions;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorCell;
+import akka.actor.Cell;
+import akka.dispatch.Dispatchers$;
+import akka.dispatch.Envelope;
+import akka.dispatch.Mailbox;
+import akka.dispatch.MessageDispatcher;
+import akka.dispatch.TaskInvocation;
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.Pool;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.concurrent.Executor;
+
+/** The methods that the advice on actors and dispatchers calls. */
+public final class ActorAdvice {
+    private ActorAdvice() {}
+
+    private static ActorHost host(MessageDispatcher dispatcher) {
+        return ((ControlledDispatcher) dispatcher).host();
+    }
+
+    /** Called before a message is enqueued. Returns false if Akka must not enqueue the message. */
+    public static boolean sends(MessageDispatcher dispatcher, ActorCell receiver, Envelope envelope) {
+        ActorHost host = host(dispatcher);
+        return host == null || host.admits(receiver, envelope, activity("sent a message"));
+    }
+
+    /** Returns the activity of the calling thread, which must run code of the simulation. */
+    private static Activity activity(String action) {
+        Activity activity = Activity.current();
+        if (activity == null) {
+            throw HookError.wrong("the scenario", action + " from outside of a node; use clientsSend or receivesFirst");
+        }
+        return activity;
+    }
+
+    /** Called before a system message is enqueued, or a message is kept for an actor that has not started. */
+    public static void addresses(Cell receiver, Object message) {
+        ActorHost host = ActorHost.current();
+        if (host != null) {
+            host.sends(receiver, message);
+        }
+    }
+
+    /** Called after a message or system message was enqueued. */
+    public static void sent(ActorCell receiver) {
+        ScheduledMailbox mailbox = ((ControlledCell) receiver).scheduledMailbox();
+        if (mailbox != null) {
+            mailbox.changed();
+        }
+        ActorHost host = ActorHost.current();
+        if (host != null && host.runsTests()) {
+            Instructions.operation(true, Deviations.AFTER_SEND);
+        }
+    }
+
+    /** Takes over a mailbox or task that a dispatcher would run. Returns false if its system is not under test. */
+    public static boolean executes(MessageDispatcher dispatcher, Runnable work) {
+        ActorHost host = host(dispatcher);
+        DispatcherThreads threads = ((ControlledDispatcher) dispatcher).threads();
+        if (host != null && work instanceof Mailbox mailbox) {
+            host.mailbox(mailbox.actor()).schedule(mailbox, threads);
+        } else if (host != null) {
+            execute(host, dispatcher, (TaskInvocation) work, activity("submitted a task"));
+        }
+        return host != null;
+    }
+
+    private static void execute(ActorHost host, MessageDispatcher dispatcher, TaskInvocation task, Activity caller) {
+        Endpoint owner = SimulatedThread.currentOwner();
+        SimulatedProcess process = owner == null ? null : host.process(owner.node());
+        if (owner == null) {
+            host.jvm().defer(task);
+        } else if (process.isAlive()) {
+            Executor executor = ((ControlledDispatcher) dispatcher).threads().of(process);
+            boolean internal = dispatcher.id().equals(Dispatchers$.MODULE$.InternalDispatcherId())
+                    || caller.actor() != null && !caller.actor().isApplication();
+            Runnable code = host.runsTests() ? task : () -> runUnwrapped(task);
+            if (executor instanceof Pool pool) {
+                pool.execute(owner, code, internal);
+            } else {
+                executor.execute(code);
+            }
+        }
+    }
+
+    /** Runs a task without Akka's wrapper, which would only log exceptions. */
+    private static void runUnwrapped(TaskInvocation task) {
+        Activity.current().beginHandler();
+        try {
+            task.runnable().run();
+        } finally {
+            task.cleanup().apply();
+        }
+    }
+
+    /** Called before an actor handles a message or a system message. */
+    public static void enters(ActorCell cell) {
+        Activity activity = Activity.current();
+        ActorHost host = activity == null ? null : host(cell.dispatcher());
+        if (host != null) {
+            activity.enter(host.mailbox(cell).actor());
+        }
+    }
+
+    /** Called after an actor has handled a message or a system message, also if it threw an exception. */
+    public static void leaves(ActorCell cell) {
+        Activity activity = Activity.current();
+        if (activity != null && activity.actor() != null && activity.actor().cell() == cell) {
+            activity.leave();
+        }
+    }
+
+    /** Called before a message reaches the actor's own code. */
+    public static void receives(ActorCell cell) {
+        ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();
+        if (mailbox != null && mailbox.actor().isApplication()) {
+            host(cell.dispatcher()).port.enters();
+        }
+    }
+
+    /** Called when an exception leaves an actor's code. */
+    public static void threw(ActorCell cell, Throwable thrown) {
+        ActorHost host = host(cell.dispatcher());
+        if (host != null && !host.runsTests()) {
+            new FailureReports(host).threw(host.mailbox(cell).actor(), thrown);
+        }
+    }
+
+    /** Called when Akka catches an exception of the running actor, so that the actor's cell never sees it. */
+    public static void supervised(Throwable thrown) {
+        Activity activity = Activity.current();
+        if (activity != null && activity.actor() != null) {
+            threw(activity.actor().cell(), thrown);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorRef;
+import akka.actor.Nobody$;
+import akka.actor.typed.javadsl.Adapter;
+import dev.heddle.api.Client;
+import dev.heddle.api.internal.command.Addresses;
+import java.util.List;
+
+/** A client whose address is an actor. */
+public record ActorClient(ActorRef ref) implements Client {
+
+    /** Returns the types of references. Akka Typed may be missing from the class path. */
+    public static Addresses addresses() {
+        Client nobody = new ActorClient(Nobody$.MODULE$);
+        try {
+            return new Addresses(List.of(ActorRef.class, Class.forName("akka.actor.typed.ActorRef")), nobody);
+        } catch (ClassNotFoundException withoutTypedActors) {
+            return new Addresses(List.of(ActorRef.class), nobody);
+        }
+    }
+
+    @Override
+    public <R> R address(Class<R> type) {
+        return type.cast(type == ActorRef.class ? ref : Adapter.toTyped(ref));
+    }
+}

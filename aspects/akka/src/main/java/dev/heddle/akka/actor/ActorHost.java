@@ -1,0 +1,179 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.ActorRefWithCell;
+import akka.actor.ActorSystemImpl;
+import akka.actor.Cell;
+import akka.dispatch.Dispatcher;
+import akka.dispatch.Envelope;
+import dev.heddle.akka.persistence.PersistenceMessages;
+import dev.heddle.akka.runtime.StaticCounters;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * The link between one actor system under test and the engine. The subclasses decide which node an actor belongs to:
+ * the nodes of a scenario either share one system, or each has its own.
+ */
+public abstract class ActorHost implements ScheduledMailbox.Nodes {
+    /** The counters for code that runs in no process, such as the scenario's method. */
+    private static final StaticCounters OUTSIDE = new StaticCounters();
+
+    protected final Port port;
+    private final StaticCounters counters = new StaticCounters();
+    private final SimulatedJvm jvm;
+    private final Texts texts;
+    private final UnaryOperator<Object> snapshots = this::snapshot;
+    private ActorSystemImpl system;
+
+    /**
+     * @param custom the scenario's function for the text of a message, or null
+     * @param corruptions the scenario's function for the variants of a message
+     */
+    protected ActorHost(SimulatedJvm jvm, Function<Object, String> custom, Function<Object, List<Object>> corruptions) {
+        this.jvm = jvm;
+        port = jvm.port();
+        texts = new Texts(this::nameOf, custom, corruptions);
+    }
+
+    /** Returns the host whose code the calling thread runs, or null. */
+    public static ActorHost current() {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread == null ? null : (ActorHost) thread.process().attachment();
+    }
+
+    /** Returns true if the calling thread runs a scenario, for which Heddle replaces loggers and plugins. */
+    public static boolean runsScenario() {
+        return current() != null && !current().runsTests();
+    }
+
+    /** Returns the running process's copies of Akka's static counters. */
+    public static StaticCounters counters() {
+        return current() == null ? OUTSIDE : current().counters;
+    }
+
+    /** Returns true for existing tests, which decide for themselves what counts as a failure. */
+    public boolean runsTests() {
+        return false;
+    }
+
+    /** Called before a message or a system message is enqueued. */
+    protected void sends(Cell receiver, Object message) {}
+
+    /** Returns the identity of a new actor: its node, its name in schedules, and if it belongs to the application. */
+    protected abstract ActorIdentity identify(ActorCell cell);
+
+    /**
+     * Returns the name in schedules for a path of an actor, an ask or a client.
+     *
+     * @param address the part of the URI before the path, such as {@code akka://shop@n1:2551}, or an empty text
+     */
+    public abstract String nameOf(String address, String path);
+
+    /** Returns the text of an answer to a client. */
+    protected abstract String responseText(Object message);
+
+    /** Called before Akka enqueues a message. Returns true if the message goes to the network instead, or is lost. */
+    protected boolean diverts(ScheduledMailbox receiver, Envelope envelope) {
+        return false;
+    }
+
+    /** Returns true while a node is stopping. Failures of Akka's own actors are then expected, and not reported. */
+    public boolean isStopping() {
+        return false;
+    }
+
+    @Override
+    public final SimulatedJvm jvm() {
+        return jvm;
+    }
+
+    public final Texts texts() {
+        return texts;
+    }
+
+    /** Returns the latest actor system, or null until one has started. */
+    public final ActorSystemImpl system() {
+        return system;
+    }
+
+    protected final void system(ActorSystemImpl started) {
+        system = started;
+    }
+
+    /** Returns the engine's view of an actor's mailbox. */
+    public ScheduledMailbox mailbox(ActorCell cell) {
+        ControlledCell controlled = (ControlledCell) cell;
+        if (controlled.scheduledMailbox() == null) {
+            controlled.scheduledMailbox(new ScheduledMailbox(identify(cell), this));
+        }
+        return controlled.scheduledMailbox();
+    }
+
+    /**
+     * Records a message before Akka enqueues it. Returns false if Akka must not enqueue the message, because it was
+     * diverted or overtakes the mailbox.
+     */
+    final boolean admits(ActorCell cell, Envelope envelope, Activity sender) {
+        ScheduledMailbox receiver = mailbox(cell);
+        sends(cell, envelope.message());
+        Endpoint from = SimulatedThread.currentOwner();
+        Endpoint to = receiver.actor().endpoint();
+        if (to == null && from != null) {
+            to = port.endpoint(from.node(), from.node().name() + "/" + nameOf("", pathOf(cell)));
+        }
+        Pending arrived = to == null ? null : sender.takeArriving(to.node());
+        if (arrived == null && diverts(receiver, envelope)) {
+            return false;
+        } else if (to == null || !to.node().up() || !(cell.dispatcher() instanceof Dispatcher)) {
+            return true;
+        } else if (arrived == null && (runsTests() || !PersistenceMessages.isRecoveryMessage(envelope.message()))) {
+            boolean internal = !receiver.actor().isApplication();
+            receiver.expect(envelope, AkkaMessage.local(from == null ? to : from, to, envelope, texts, internal)
+                    .captured(snapshots, !runsTests()));
+        } else if (arrived != null && receiver.overtake(envelope, arrived)) {
+            return false;
+        } else if (arrived != null) {
+            receiver.expect(envelope, arrived);
+        }
+        return true;
+    }
+
+    /** Returns the snapshot of a message for its text, or null if only its class is shown. */
+    protected Object snapshot(Object message) {
+        return texts.state(message);
+    }
+
+    /** Returns an actor's path, such as {@code /user/shop/cart}. */
+    public static String pathOf(Cell cell) {
+        return cell.self().path().toStringWithoutAddress();
+    }
+
+    /** Returns the cell of a local actor that has started, or null. */
+    public static ActorCell cellOf(ActorRef actor) {
+        return actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell ? cell : null;
+    }
+
+    /** Reports an answer to a client's operation. */
+    public final void respond(Endpoint client, int operation, Object message) {
+        respond(client, operation, message, ErrorAnswers.isError(message));
+    }
+
+    /** @param error true if the answer only says that the system has failed */
+    public final void respond(Endpoint client, int operation, Object message, boolean error) {
+        Endpoint from = SimulatedThread.currentOwner();
+        if (from != null) {
+            Activity.current().answered(client);
+            port.respond(new Response(from, client, operation, responseText(message), error));
+        }
+    }
+}

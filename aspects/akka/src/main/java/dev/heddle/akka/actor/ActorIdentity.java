@@ -1,0 +1,46 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorCell;
+import dev.heddle.harness.delivery.Endpoint;
+
+/** An actor's cell, with its endpoint in the simulation. */
+public final class ActorIdentity {
+    private final ActorCell cell;
+    private final Endpoint endpoint;
+    private final boolean application;
+    /** The number of calls that are running the actor's code. Calls nest if an actor invokes its own cell again. */
+    int depth;
+
+    /**
+     * @param endpoint null for an actor that serves all nodes
+     * @param application false for Akka's own actors
+     */
+    public ActorIdentity(ActorCell cell, Endpoint endpoint, boolean application) {
+        this.cell = cell;
+        this.endpoint = endpoint;
+        this.application = application;
+    }
+
+    public ActorCell cell() {
+        return cell;
+    }
+
+    /** Returns the actor's address in schedules, or null if the actor serves all nodes. */
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
+    public boolean isApplication() {
+        return application;
+    }
+
+    /** Returns true for the actor that has the name of its node. */
+    public boolean isTop() {
+        return endpoint != null && endpoint == endpoint.node().endpoint();
+    }
+
+    /** Returns true if a handler has begun and not ended. Between two steps, such a handler waits or is preempted. */
+    public boolean isInHandler() {
+        return depth > 0;
+    }
+}

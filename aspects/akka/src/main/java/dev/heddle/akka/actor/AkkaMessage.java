@@ -1,0 +1,139 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorRef;
+import akka.actor.Terminated;
+import akka.dispatch.Envelope;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A message to an actor, in the network or in a mailbox. */
+public class AkkaMessage extends Message {
+    /** Null for a message within a node, which Akka has enqueued already. */
+    private final Receiver receiver;
+    private final Envelope envelope;
+    private final Texts texts;
+    /** A snapshot of the message when it was sent, see {@link Texts#state}; null if only its class is shown. */
+    private Object state;
+    private boolean internal;
+    /**
+     * True if a change of the message is no mistake, or is not checked. The copies of a duplicated message, for
+     * example, share an object, unlike copies on a real network.
+     */
+    private boolean mayChange;
+
+    private AkkaMessage(Endpoint from, Endpoint to, Receiver receiver, Envelope envelope, Texts texts) {
+        super(from, to);
+        this.receiver = receiver;
+        this.envelope = envelope;
+        this.texts = texts;
+    }
+
+    /** Returns a message to another node of the same actor system. */
+    public static AkkaMessage remote(Endpoint from, Receiver receiver, Envelope envelope, Texts texts) {
+        AkkaMessage message = new AkkaMessage(from, receiver.endpoint(), receiver, envelope, texts);
+        message.state = texts.state(envelope.message());
+        return message;
+    }
+
+    /** @param internal true if the receiver is one of Akka's own actors */
+    static AkkaMessage local(Endpoint from, Endpoint to, Envelope envelope, Texts texts, boolean internal) {
+        AkkaMessage message = new AkkaMessage(from, to, null, envelope, texts);
+        message.internal = internal;
+        return message;
+    }
+
+    /**
+     * Takes the snapshot of a local message, unless it is a part of Akka's own protocols.
+     *
+     * @param checked true to report the message if it changes before it is handled
+     */
+    AkkaMessage captured(UnaryOperator<Object> snapshots, boolean checked) {
+        state = internal && Texts.isInternal(envelope.message()) ? null : snapshots.apply(envelope.message());
+        mayChange = internal || !checked;
+        return this;
+    }
+
+    @Override
+    public boolean isInternal() {
+        return internal;
+    }
+
+    /**
+     * Returns the new text if the message has changed since it was sent, otherwise null. Ignores duplicated messages,
+     * messages to Akka's own actors, and messages that an actor has sent to itself.
+     */
+    @Override
+    protected String changedText() {
+        return mayChange || state == envelope.message() || from() == to()
+                ? null
+                : texts.changed(state, envelope.message(), from().node() == to().node());
+    }
+
+    @Override
+    protected void perform() {
+        receiver.accept(envelope, this);
+    }
+
+    @Override
+    protected Message copy() {
+        AkkaMessage copy = new AkkaMessage(from(), to(), receiver, envelope, texts);
+        copy.state = state;
+        copy.mayChange = true;
+        mayChange = true;
+        return copy;
+    }
+
+    @Override
+    protected List<AkkaMessage> variants() {
+        ActorRef sender = envelope.sender();
+        return texts.corruptions(envelope.message()).stream()
+                .map(other -> remote(from(), receiver, envelope.copy(other, sender), texts))
+                .toList();
+    }
+
+    @Override
+    protected boolean lossless() {
+        return envelope.message() instanceof Terminated;
+    }
+
+    @Override
+    protected String describe() {
+        return state == null ? kind() : texts.text(state);
+    }
+
+    @Override
+    public String label() {
+        String byClass = Texts.kind(envelope.message());
+        return byClass == null || byClass.isEmpty() ? super.label() : byClass;
+    }
+
+    @Override
+    public String kind() {
+        String byClass = Texts.kind(envelope.message());
+        return byClass != null ? byClass : state == null ? String.valueOf(envelope.message()) : super.kind();
+    }
+
+    /** A client's command, with the text that the workload wrote. */
+    public static final class ClientCommand extends AkkaMessage {
+        private final String text;
+
+        public ClientCommand(Endpoint from, Receiver receiver, Envelope envelope, Texts texts, String text) {
+            super(from, receiver.endpoint(), receiver, envelope, texts);
+            super.state = envelope.message();
+            this.text = text;
+        }
+
+        @Override
+        protected Message copy() {
+            return new ClientCommand(from(), super.receiver, super.envelope, super.texts, text);
+        }
+
+        @Override
+        protected String describe() {
+            return text;
+        }
+    }
+}

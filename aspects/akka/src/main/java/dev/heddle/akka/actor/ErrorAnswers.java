@@ -1,0 +1,27 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.Status;
+import dev.heddle.api.internal.reflection.Internals;
+import scala.util.Try;
+
+/** The answers that only say that the system has failed. */
+final class ErrorAnswers {
+    private static final String STATUS_REPLY = "akka.pattern.StatusReply";
+
+    private ErrorAnswers() {}
+
+    /**
+     * Returns true for a failure with an exception. An error of a {@code StatusReply} that has only a text is the
+     * application's own refusal, such as "sold out".
+     */
+    static boolean isError(Object answer) {
+        if (answer instanceof Status.Failure || answer instanceof Throwable || answer instanceof scala.util.Failure) {
+            return true;
+        } else if (answer.getClass().getName().equals(STATUS_REPLY)) {
+            // Compare by name, because the first versions of Akka 2.6 do not have these classes.
+            Try<?> status = Internals.read(answer, Try.class);
+            return status.isFailure() && !status.failed().get().getClass().getName().startsWith(STATUS_REPLY);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.heddle.akka.actor;
+
+import akka.ConfigurationException;
+import akka.actor.ActorCell;
+import akka.actor.ActorInitializationException;
+import akka.actor.ActorKilledException;
+import com.typesafe.config.ConfigException;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.world.Port;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reports the failures of actors to the engine. */
+final class FailureReports {
+    private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
+    /** The messages with which a shard restarts if its store of remembered entities times out or has stopped. */
+    private static final Pattern SHARD_RESTARTS =
+            Pattern.compile("Async write timed out after .*|Remember entities store .* crashed");
+
+    private final ActorHost host;
+    private final Port port;
+
+    FailureReports(ActorHost host) {
+        this.host = host;
+        port = host.port;
+    }
+
+    /** Reports an exception that left an actor's code. */
+    void threw(ActorIdentity actor, Throwable thrown) {
+        if (isIntentional(thrown) || root(thrown) instanceof PowerLoss) {
+            return;
+        }
+        if (port.faultFree() && isInSettings(thrown, actor)) {
+            // The node's start-up code may hit the same error. Report it in the same way, whichever comes first.
+            throw HookError.threw(actor.endpoint().name(), root(thrown), "correct the configuration");
+        } else if (actor.isApplication()) {
+            failed(actor.endpoint(), thrown);
+        } else if (!host.isStopping() && !isRestart(thrown)) {
+            systemActorFailed(actor.cell(), thrown);
+        }
+    }
+
+    /**
+     * Reports the failure of one of Akka's own actors, such as a journal, because nodes that need it would wait
+     * forever. If the actor cannot start although no fault has happened, the configuration is wrong. Any other failure
+     * counts as a failure of the node that the actor works for.
+     */
+    private void systemActorFailed(ActorCell actor, Throwable thrown) {
+        String name = host.nameOf("", ActorHost.pathOf(actor));
+        Endpoint user = port.running();
+        if (user == null || host.system() == null
+                || thrown instanceof ActorInitializationException && port.faultFree()) {
+            throw HookError.threw("the system actor " + name, root(thrown),
+                    "correct its class or its configuration: actors that need it would wait forever");
+        }
+        port.failed(new Failure(user.node().index(), name, root(thrown)));
+    }
+
+    /** Returns true if Akka has refused its settings. A missing setting of the application is its own failure. */
+    private static boolean isInSettings(Throwable thrown, ActorIdentity actor) {
+        return CauseChain.anyMatch(thrown, cause -> cause instanceof ConfigException && !actor.isApplication()
+                || cause instanceof ConfigurationException && !(cause instanceof NoClusterException));
+    }
+
+    /** Reports an unhandled exception, unless the node is down. */
+    private void failed(Endpoint actor, Throwable thrown) {
+        if (actor.node().up()) {
+            UncontrolledBehavior noCluster = NoClusterException.uncontrolled(actor.name(), thrown);
+            if (noCluster != null) {
+                port.uncontrolled(noCluster);
+            }
+            port.failed(new Failure(actor.node().index(), actor.name(), root(thrown)));
+        }
+    }
+
+    /** Returns the original exception, without the exceptions that Akka wraps around it. */
+    private static Throwable root(Throwable thrown) {
+        Throwable root = thrown;
+        while (root.getCause() != null && isWrapper(root)) {
+            root = root.getCause();
+        }
+        return root;
+    }
+
+    private static boolean isWrapper(Throwable thrown) {
+        return thrown instanceof ActorInitializationException
+                || thrown instanceof InvocationTargetException
+                || TYPED_WRAPPERS.contains(thrown.getClass().getSimpleName());
+    }
+
+    /** Returns true if Akka stops an actor on purpose: by {@code Kill} or by an unhandled {@code Terminated}. */
+    private static boolean isIntentional(Throwable thrown) {
+        Throwable root = root(thrown);
+        // Compare by name, because Akka Typed has a separate DeathPactException.
+        return root instanceof ActorKilledException || root.getClass().getSimpleName().equals("DeathPactException");
+    }
+
+    /** Returns true if a singleton manager or shard threw the exception to restart itself after a timeout. */
+    private static boolean isRestart(Throwable thrown) {
+        return thrown.getClass().getSimpleName().equals("ClusterSingletonManagerIsStuck")
+                || SHARD_RESTARTS.matcher(String.valueOf(thrown.getMessage())).matches();
+    }
+}

@@ -1,0 +1,268 @@
+package dev.heddle.akka.actor;
+
+import akka.dispatch.Envelope;
+import akka.dispatch.Mailbox;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.Job;
+import dev.heddle.jvm.NamedTask;
+import dev.heddle.jvm.Pool;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+
+/**
+ * An actor's real mailbox, as the engine sees it.
+ *
+ * <p>Akka keeps the messages and decides their order. This class knows the engine's record of each message, so that it
+ * can tell the engine what the actor would handle next. One turn handles one message, or all system messages.
+ */
+public final class ScheduledMailbox extends Job {
+    private final ActorIdentity actor;
+    private final Nodes nodes;
+    private final Port port;
+    /** The messages that have a record, in the order of their arrival. */
+    private final Deque<Entry> entries = new ArrayDeque<>(1);
+    /** The real mailbox while Akka has scheduled it to run, otherwise null. */
+    private Mailbox mailbox;
+    private DispatcherThreads threads;
+    /** The process in whose pool or executor the mailbox waits, or null. */
+    private SimulatedProcess waitsIn;
+    private boolean deferred;
+    /** The number of messages that the actor has handled serialLimit it got its thread. */
+    private int handled;
+    /** True while a mailbox that has not used up its dispatcher's throughput is being scheduled again. */
+    private boolean keepsThread;
+    /** The task that represents the next turn, or null if that turn handles a recorded message. */
+    private Task task;
+    private boolean taskIsSystem;
+    /** A message that is handled before those in the mailbox, or null. */
+    private Entry overtaking;
+
+    /** The processes of the nodes that use an actor system. */
+    public interface Nodes {
+        SimulatedJvm jvm();
+
+        /** Returns the process of a node's latest start. */
+        SimulatedProcess process(Node node);
+    }
+
+    private static final class Entry {
+        final Envelope envelope;
+        final Pending pending;
+        /** The limit for overtaking: only events with a lower serial number could have arrived before this entry. */
+        final long serialLimit;
+
+        Entry(Envelope envelope, Pending pending, long serialLimit) {
+            this.envelope = envelope;
+            this.pending = pending;
+            this.serialLimit = serialLimit;
+        }
+    }
+
+    public ScheduledMailbox(ActorIdentity actor, Nodes nodes) {
+        this.actor = actor;
+        this.nodes = nodes;
+        port = nodes.jvm().port();
+    }
+
+    public ActorIdentity actor() {
+        return actor;
+    }
+
+    /** Records a message that Akka is about to enqueue. */
+    void expect(Envelope envelope, Pending pending) {
+        port.queue(pending);
+        entries.add(new Entry(envelope, pending, pending instanceof Message ? pending.serial() : port.nextSerial()));
+    }
+
+    /**
+     * Lets an arriving message or timer overtake the messages in the mailbox, if it could have arrived before all of
+     * them. Only asynchronous timing needs this, because it keeps a message in the network until the step that handles
+     * the message. Returns false if overtaking is not possible.
+     */
+    boolean overtake(Envelope envelope, Pending pending) {
+        boolean overtakes = isReady() && !port.isTimeSimulated() && task == null && overtaking == null
+                && !entries.isEmpty() && Queues.isPlain(mailbox)
+                && entries.stream().allMatch(entry -> pending.serial() < entry.serialLimit);
+        if (overtakes) {
+            overtaking = new Entry(envelope, pending, 0);
+            update();
+        }
+        return overtakes;
+    }
+
+    /** Called when Akka wants the mailbox to run. */
+    void schedule(Mailbox scheduled, DispatcherThreads on) {
+        mailbox = scheduled;
+        threads = on;
+        place();
+    }
+
+    /** Called after a message or system message was enqueued, and after a node has crashed. */
+    public void changed() {
+        if (mailbox == null || deferred) {
+            return;
+        }
+        if (waitsIn != null && waitsIn.isAlive() && waitsIn == processOfNext()) {
+            update();
+        } else {
+            withdraw();
+            place();
+        }
+    }
+
+    /** Hands the mailbox to the threads of the node that its next turn works for. */
+    private void place() {
+        waitsIn = processOfNext();
+        if (waitsIn == null) {
+            // The actor of a crashed node handles no more messages, but it has to stop.
+            deferred = actor.endpoint() == null || mailbox.hasSystemMessages();
+            if (deferred) {
+                nodes.jvm().defer(this::runInBackground);
+            }
+            return;
+        }
+        if (!actor.isTop()) {
+            nodes.jvm().becomesConcurrent();
+        }
+        Executor executor = threads.of(waitsIn);
+        if (executor instanceof Pool pool) {
+            pool.add(this, keepsThread);
+        } else if (SimulatedThread.current().process() == waitsIn) {
+            executor.execute(this::runOnOwnThread);
+        } else {
+            // The executor may start a thread, which belongs to the process of its caller.
+            waitsIn.run(waitsIn.node().endpoint(), () -> executor.execute(this::runOnOwnThread));
+        }
+    }
+
+    /**
+     * Returns the process that runs the next turn, or null if there is no such live process. An actor that serves all
+     * nodes runs in the process of the node that sent its next message.
+     */
+    private SimulatedProcess processOfNext() {
+        Endpoint endpoint = actor.endpoint();
+        if (endpoint == null) {
+            Entry entry = mailbox.hasSystemMessages() ? null : entryOf(Queues.peek(mailbox));
+            endpoint = entry == null || !entry.pending.isQueued() ? null : entry.pending.receiver();
+        }
+        SimulatedProcess process = endpoint == null ? null : nodes.process(endpoint.node());
+        return process != null && process.isAlive() ? process : null;
+    }
+
+    private Entry entryOf(Envelope envelope) {
+        for (Entry entry : entries) {
+            if (entry.envelope == envelope) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    protected Pending next() {
+        boolean system = mailbox.hasSystemMessages();
+        Envelope envelope = system || overtaking != null ? null : Queues.peek(mailbox);
+        Entry entry = system ? null : overtaking != null ? overtaking : entryOf(envelope);
+        if (task != null && (entry != null || system != taskIsSystem || system && isCalledFromOutsideNode())) {
+            port.discard(task);
+            task = null;
+        }
+        if (entry == null && task == null) {
+            task = system ? systemTask() : messageTask(envelope != null);
+            taskIsSystem = system;
+        }
+        return entry == null ? task : entry.pending;
+    }
+
+    /**
+     * Returns true if this is a node's top-level actor and the running code does not belong to that node. System
+     * messages from such code represent events of the node itself, such as its start, so they take no step of their
+     * own.
+     */
+    private boolean isCalledFromOutsideNode() {
+        SimulatedThread thread = SimulatedThread.current();
+        return actor.isTop() && thread != null && thread.process().node() != actor.endpoint().node();
+    }
+
+    private Task systemTask() {
+        boolean internal = !actor.isApplication() || Queues.hasOnlyBookkeeping(mailbox);
+        return new NamedTask(actor.endpoint(), Queues.nameOfSystemWork(mailbox), internal, isCalledFromOutsideNode());
+    }
+
+    /**
+     * @param unrecorded true for a message without a record, such as an unstashed message; the task then runs within
+     *     the current step
+     */
+    private Task messageTask(boolean unrecorded) {
+        return new NamedTask(actor.endpoint(), "mailbox", !actor.isApplication(), unrecorded);
+    }
+
+    private void runOnOwnThread() {
+        SimulatedThread.current().yieldTurn();
+        run();
+    }
+
+    private void runInBackground() {
+        deferred = false;
+        if (processOfNext() == null) {
+            run();
+        } else {
+            place();
+        }
+    }
+
+    /** Does what Akka's {@code Mailbox.run} does, but lets other actors and threads run after each message. */
+    @Override
+    protected void run() {
+        Mailbox running = mailbox;
+        mailbox = null;
+        waitsIn = null;
+        task = null;
+        try {
+            if (!running.isClosed() && running.hasSystemMessages()) {
+                running.processAllSystemMessages();
+            } else if (running.shouldProcessMessage()) {
+                handleMessage(running);
+            }
+        } finally {
+            if (running.isClosed() || !entries.isEmpty() && !running.hasMessages()) {
+                // The mailbox has dropped these messages.
+                entries.forEach(entry -> port.discard(entry.pending));
+                entries.clear();
+            }
+            running.setAsIdle();
+            keepsThread = handled < running.dispatcher().throughput();
+            boolean again = running.dispatcher().registerForExecution(running, overtaking != null, false);
+            handled = again && keepsThread ? handled : 0;
+            keepsThread = false;
+        }
+    }
+
+    private void handleMessage(Mailbox running) {
+        Envelope envelope = overtaking == null ? running.dequeue() : overtaking.envelope;
+        Entry entry = overtaking == null ? entryOf(envelope) : overtaking;
+        overtaking = null;
+        handled++;
+        if (entry != null) {
+            entries.remove(entry);
+            port.discard(entry.pending);
+        } else if (actor.isApplication()) {
+            port.unstashes();
+        }
+        if (envelope != null) {
+            running.actor().invoke(envelope);
+            if (running.hasSystemMessages() && Queues.hasOnlyBookkeeping(running)) {
+                running.processAllSystemMessages();
+            }
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.heddle.akka.cluster;
+
+import dev.heddle.api.internal.ProcessView;
+import dev.heddle.api.internal.reflection.Internals;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import scala.Tuple2;
+import scala.collection.Iterator;
+import scala.collection.Map;
+
+/** The view of a process: the cluster members that it knows, and the actors that it runs. */
+public final class ClusterView implements ProcessView {
+    /** The names of singletons and entities in {@link #runs} begin with these words. */
+    public static final String SINGLETON = "singleton ";
+    public static final String ENTITY = "entity ";
+
+    private final MemberList members;
+    private final List<String> runs;
+    private final String dataCenter;
+    private final Supplier<List<Object>> actors;
+    private final DowningDecision downing;
+    private final boolean impaired;
+
+    /**
+     * The actors that a node runs.
+     *
+     * @param unique the names of the singletons and entities
+     * @param dataCenter the cluster and the data center, within which each of these names runs only once
+     * @param states returns the states of all actors
+     */
+    public record Running(List<String> unique, String dataCenter, Supplier<List<Object>> states) {}
+
+    /** @param downing the last decision of the node's split-brain resolver, or null */
+    public ClusterView(MemberList members, Running running, DowningDecision downing, boolean impaired) {
+        this.members = members;
+        this.downing = downing;
+        this.impaired = impaired;
+        runs = running.unique();
+        dataCenter = running.dataCenter();
+        actors = running.states();
+    }
+
+    DowningDecision downing() {
+        return downing;
+    }
+
+    /** Returns true if the node is shutting down, or has been so slow that the resolver may remove it. */
+    boolean isImpaired() {
+        return impaired;
+    }
+
+    /** Returns the names of the node's cluster and data center. */
+    public String dataCenter() {
+        return dataCenter;
+    }
+
+    List<String> runs() {
+        return runs;
+    }
+
+    /** Returns the running entities of cluster sharding, each as its type and id. */
+    public List<String> entities() {
+        return runs.stream().filter(name -> name.startsWith(ENTITY))
+                .map(name -> name.substring(ENTITY.length())).toList();
+    }
+
+    /** Returns the running singletons, each as {@code singleton NAME}. */
+    @Override
+    public List<String> singletons() {
+        return runs.stream().filter(name -> name.startsWith(SINGLETON)).toList();
+    }
+
+    /** Returns true if this node sees the named node as a member that is up or leaving. */
+    @Override
+    public boolean isUp(String node) {
+        return members.voting().contains(node);
+    }
+
+    /** Returns the states of the running actors. */
+    @Override
+    public List<Object> objects() {
+        return actors.get();
+    }
+
+    /** Returns the values of the application's distributed data by key. */
+    public SortedMap<String, Object> distributedData() {
+        SortedMap<String, Object> data = new TreeMap<>();
+        objects().stream().filter(actor -> actor.getClass().getSimpleName().equals("Replicator")).forEach(actor -> {
+            Iterator<?> entries =
+                    ((Map<?, ?>) Internals.read(actor, "dataEntries")).iterator();
+            while (entries.hasNext()) {
+                Tuple2<?, ?> entry = (Tuple2<?, ?>) entries.next();
+                Object envelope = ((Tuple2<?, ?>) entry._2())._1();
+                data.put(entry._1().toString(), Internals.read(envelope, "data"));
+            }
+        });
+        return data;
+    }
+
+    /** Returns the number of members that are up and reachable. */
+    long reachableMembers() {
+        return members.reachable();
+    }
+
+    @Override
+    public void fields(BiConsumer<String, Object> field) {
+        if (members != MemberList.NONE) {
+            field.accept("members", members.describe());
+        }
+        if (downing != null) {
+            field.accept("resolver", downing.toString());
+        }
+        if (!runs.isEmpty()) {
+            field.accept("runs", runs);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.heddle.akka.cluster;
+
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Violation;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Checks that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority} promises.
+ *
+ * <p>A majority is healthy if none of its nodes has failed or been slow, all links between them have always worked, and
+ * each other node was always reached by all of them or by none. The resolver may remove nodes that only some others
+ * reach. It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
+ */
+public record MajoritySurvives(String id) implements Invariant {
+    /** The resolver's decision to remove all nodes of an unstable cluster. */
+    private static final String UNSTABLE = "DownAll";
+
+    @Override
+    public Monitor newMonitor() {
+        return new MajorityMonitor();
+    }
+
+    private static final class NodeHistory {
+        boolean started;
+        boolean failed;
+        DowningDecision downing;
+    }
+
+    private final class MajorityMonitor implements Monitor {
+        private NodeHistory[] nodes = {};
+        /** True for two nodes that were ever cut off from each other, or differed in reaching a third node. */
+        private boolean[][] apart;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            if (nodes.length == 0) {
+                nodes = IntStream.range(0, cluster.size()).mapToObj(i -> new NodeHistory()).toArray(NodeHistory[]::new);
+                apart = new boolean[nodes.length][nodes.length];
+            }
+            ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
+            DowningDecision downing = view == null ? null : view.downing();
+            Violation violation = null;
+            if (downing != null && downing != nodes[acted].downing) {
+                nodes[acted].downing = downing;
+                violation = downing.decision().equals(UNSTABLE) ? null : judge(cluster, acted, downing);
+            }
+            observe(cluster, acted);
+            return violation;
+        }
+
+        private void observe(Cluster cluster, int acted) {
+            for (int node = 0; node < nodes.length; node++) {
+                if (acted < 0 || acted == node) {
+                    ClusterView view = (ClusterView) cluster.view(node);
+                    nodes[node].failed |= view == null ? nodes[node].started : view.isImpaired();
+                    nodes[node].started |= view != null;
+                }
+                if (!cluster.faultFree()) {
+                    observeLinks(cluster, node);
+                }
+            }
+        }
+
+        private void observeLinks(Cluster cluster, int a) {
+            for (int b = 0; b < nodes.length; b++) {
+                if (isCut(cluster, a, b)) {
+                    apart[a][b] = true;
+                    apart[b][a] = true;
+                    for (int c = 0; c < nodes.length; c++) {
+                        boolean reached = c != a && !isCut(cluster, a, c);
+                        apart[b][c] |= reached;
+                        apart[c][b] |= reached;
+                    }
+                }
+            }
+        }
+
+        private boolean isCut(Cluster cluster, int a, int b) {
+            return a != b && !(cluster.connected(a, b) && cluster.connected(b, a));
+        }
+
+        /** Checks a downing decision against the faults so far. */
+        private Violation judge(Cluster cluster, int by, DowningDecision downing) {
+            List<Integer> group = IntStream.range(0, nodes.length)
+                    .filter(node -> !nodes[node].failed && !apart[by][node])
+                    .filter(node -> downing.members().contains(cluster.name(node)))
+                    .boxed().toList();
+            boolean healthy = group.stream().noneMatch(a -> group.stream().anyMatch(b -> apart[a][b]));
+            List<String> removed = group.stream().map(cluster::name).filter(downing.removed()::contains).toList();
+            // A node that was cut off counts even after its removal. Otherwise, a minority that has removed the other
+            // side would be the majority of the remaining members.
+            long all = IntStream.range(0, nodes.length)
+                    .filter(node -> nodes[node].started && apart[by][node]
+                            || downing.members().contains(cluster.name(node)))
+                    .count();
+            return removed.isEmpty() || !healthy || group.size() * 2 <= all
+                    ? null
+                    : Violation.of(id, removed, cluster.name(by) + " removes " + String.join(", ", removed) + " ("
+                            + downing.decision() + ") from a healthy majority: " + group.size() + " of " + all
+                            + " nodes were always connected");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.heddle.akka.cluster;
+
+import akka.actor.ActorPath;
+import akka.actor.Address;
+import akka.actor.AddressFromURIString;
+import akka.remote.artery.ArterySettings;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The settings of Akka's remoting, for Artery or for the classic transport. */
+public final class RemotingSettings {
+
+    private final Config library;
+    private final Config remote;
+    private final boolean artery;
+
+    /** @param config the complete configuration of an actor system */
+    public RemotingSettings(Config config) {
+        library = config.getConfig("akka");
+        remote = library.hasPath("remote.artery.enabled") ? library.getConfig("remote") : null;
+        artery = remote != null && remote.getBoolean("artery.enabled");
+    }
+
+    /** Returns false if the actor system is local. */
+    public boolean isEnabled() {
+        return remote != null && library.getString("actor.provider").matches("(?i).*(remote|cluster).*");
+    }
+
+    public boolean isClustered() {
+        return library.getString("actor.provider").matches("(?i).*cluster.*");
+    }
+
+    /** Returns the configured address. Its host is empty if it is left to the machine, and its port may be 0. */
+    public Address address(String systemName) {
+        Config own = remote.getConfig(artery ? "artery.canonical" : "classic.netty.tcp");
+        String host = own.getString("hostname");
+        return new Address(
+                "akka" + (artery ? "" : ".tcp"), systemName, host.startsWith("<") ? "" : host, own.getInt("port"));
+    }
+
+    /** Returns the settings that give an actor system an address. */
+    public Config with(Address address) {
+        String own = "{ hostname = \"" + address.host().get() + "\", port = " + address.port().get() + " }";
+        return ConfigFactory.parseString("akka { remote." + (artery
+                ? "artery { canonical " + own + ", bind { hostname = \"\", port = \"\" } }"
+                : "classic.netty.tcp " + own) + " }");
+    }
+
+    /** Returns the addresses of the cluster's seed nodes; none if there is no cluster. */
+    public List<Address> seedNodes() {
+        return library.hasPath("cluster.seed-nodes")
+                ? library.getStringList("cluster.seed-nodes").stream().map(AddressFromURIString::parse).toList()
+                : List.of();
+    }
+
+    /** Returns the function from a recipient to the size of the largest message for it, in bytes. */
+    ToLongFunction<ActorPath> frameBytes() {
+        long ordinary = remote.getBytes((artery ? "artery.advanced" : "classic.netty.tcp") + ".maximum-frame-size");
+        long large = remote.getBytes("artery.advanced.maximum-large-frame-size");
+        List<Pattern> paths = remote.getStringList("artery.large-message-destinations").stream()
+                .map(path -> Pattern.compile(("\\Q" + path).replace("**", "\\E.+\\Q").replace("*", "\\E[^/]+\\Q")))
+                .toList();
+        return to -> artery && paths.stream().anyMatch(path -> path.matcher(to.toStringWithoutAddress()).matches())
+                ? large
+                : ordinary;
+    }
+
+    /** Returns the number of messages that can wait for the connection to one other system. */
+    int queueSize() {
+        return artery ? remote.getInt("artery.advanced.outbound-message-queue-size") : Integer.MAX_VALUE;
+    }
+
+    /** Returns true if system messages have their own connection. */
+    boolean hasControlStream() {
+        return artery;
+    }
+
+    /** Returns true if the notice that an actor has stopped waits until the messages before it have arrived. */
+    boolean flushesBeforeDeathWatch() {
+        String timeout = "artery.advanced.death-watch-notification-flush-timeout";
+        return remote.hasPath(timeout) && !remote.getString(timeout).equals("off")
+                && !remote.getDuration(timeout).isZero();
+    }
+
+    /** Returns true if a node that has left gracefully is told of its quarantine when it sends something. */
+    boolean propagatesHarmlessQuarantine() {
+        // Only newer versions of Pekko read the setting.
+        return Stream.of(ArterySettings.class.getMethods())
+                .noneMatch(method -> method.getName().equals("PropagateHarmlessQuarantineEvents"))
+                || remote.getBoolean("artery.propagate-harmless-quarantine-events");
+    }
+}

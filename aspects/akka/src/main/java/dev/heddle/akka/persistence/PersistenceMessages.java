@@ -1,0 +1,47 @@
+package dev.heddle.akka.persistence;
+
+import java.util.Set;
+import scala.Product;
+
+/** Recognizes the messages of Akka Persistence, without linking to its library, which may be missing. */
+public final class PersistenceMessages {
+    private static final String PACKAGE = "akka.persistence.";
+    /** The answers to a recovering actor, which handles no other messages. */
+    private static final Set<String> RECOVERY_MESSAGES = Set.of(
+            "RecoveryPermitter$RecoveryPermitGranted$", "SnapshotProtocol$LoadSnapshotResult",
+            "SnapshotProtocol$LoadSnapshotFailed", "JournalProtocol$ReplayedMessage",
+            "JournalProtocol$RecoverySuccess", "JournalProtocol$ReplayMessagesFailure");
+
+    private enum Kind {
+        OTHER, RECOVERY, WRITE_RESULT
+    }
+
+    private static final ClassValue<Kind> KINDS = new ClassValue<>() {
+        @Override
+        protected Kind computeValue(Class<?> type) {
+            String name = type.getName();
+            if (!name.startsWith(PACKAGE)) {
+                return Kind.OTHER;
+            } else if (RECOVERY_MESSAGES.contains(name.substring(PACKAGE.length()))) {
+                return Kind.RECOVERY;
+            }
+            return name.startsWith("JournalProtocol$WriteMessage", PACKAGE.length()) && !name.contains("WriteMessages")
+                    ? Kind.WRITE_RESULT
+                    : Kind.OTHER;
+        }
+    };
+
+    private PersistenceMessages() {}
+
+    /** Returns true for an answer to a recovering actor. It arrives within the step that starts the actor. */
+    public static boolean isRecoveryMessage(Object message) {
+        return KINDS.get(message.getClass()) == Kind.RECOVERY;
+    }
+
+    /** Returns the event that an answer to a write contains, or the message itself. */
+    public static Object withoutEnvelope(Object message) {
+        return message == null || KINDS.get(message.getClass()) != Kind.WRITE_RESULT
+                ? message
+                : ((akka.persistence.PersistentRepr) ((Product) message).productElement(0)).payload();
+    }
+}

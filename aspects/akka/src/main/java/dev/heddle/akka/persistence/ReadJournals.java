@@ -1,0 +1,73 @@
+package dev.heddle.akka.persistence;
+
+import akka.actor.ExtendedActorSystem;
+import akka.persistence.query.ReadJournalProvider;
+import com.typesafe.config.Config;
+import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.jvm.SimulatedJvm;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Creates read journals that have the classes of the application's plugin, but query the simulated database. */
+final class ReadJournals {
+
+    private static final String PACKAGE = "akka.persistence.query.";
+    /** The standard queries. Older versions lack some of them. */
+    private static final List<String> INTERFACES = List.of(
+            "%s.EventsByPersistenceIdQuery", "%s.CurrentEventsByPersistenceIdQuery", "%s.EventsByTagQuery",
+            "%s.CurrentEventsByTagQuery", "%s.PersistenceIdsQuery", "%s.CurrentPersistenceIdsQuery",
+            "%s.PagedPersistenceIdsQuery", "typed.%s.EventsBySliceQuery", "typed.%s.CurrentEventsBySliceQuery",
+            "typed.%s.EventTimestampQuery", "typed.%s.LoadEventQuery");
+
+    private ReadJournals() {}
+
+    /** @param name the path of the plugin's settings in {@code config} */
+    static Object provider(DatabaseAccess database, ExtendedActorSystem system, Config config, String name) {
+        Queries queries = new SimulatedQueries(database, system, config.getConfig(name));
+        Class<?> plugin = load(config.getConfig(name).getString("class"));
+        Object forScala = journal(plugin, "scaladsl", queries);
+        Object forJava = journal(plugin, "javadsl", queries);
+        database.readJournals().put(forScala, queries);
+        database.readJournals().put(forJava, queries);
+        return proxy(List.of(ReadJournalProvider.class),
+                (provider, method, arguments) -> method.getName().startsWith("scala") ? forScala : forJava);
+    }
+
+    /**
+     * Returns an object of the plugin's own class, whose constructor has not run and whose methods an aspect
+     * redirects. If there is no such class, returns an object with all standard queries.
+     */
+    private static Object journal(Class<?> plugin, String api, Queries queries) {
+        Class<?> own = Stream.ofNullable(plugin).flatMap(type -> Stream.of(type.getMethods()))
+                .filter(method -> method.getName().equals(api + "ReadJournal")).map(Method::getReturnType)
+                .filter(type -> !Modifier.isAbstract(type.getModifiers()))
+                .filter(type -> Stream.of(type.getInterfaces()).anyMatch(one -> one.getName().startsWith(PACKAGE)))
+                .findFirst().orElse(null);
+        if (own != null) {
+            return SimulatedJvm.allocate(own);
+        }
+        return proxy(INTERFACES.stream().<Class<?>>map(one -> load(PACKAGE + one.formatted(api)))
+                .filter(Objects::nonNull).toList(),
+                (journal, method, arguments) -> method.getDeclaringClass() == Object.class
+                        ? Internals.call(method, queries, arguments)
+                        : queries.answer(method, arguments));
+    }
+
+    private static Object proxy(List<Class<?>> types, InvocationHandler handler) {
+        return Proxy.newProxyInstance(ReadJournals.class.getClassLoader(), types.toArray(Class<?>[]::new), handler);
+    }
+
+    /** Returns a class, or null if it is not on the class path. */
+    private static Class<?> load(String name) {
+        try {
+            return Class.forName(name, false, ReadJournals.class.getClassLoader());
+        } catch (ClassNotFoundException missing) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package dev.heddle.akka.persistence;
+
+import akka.actor.ActorRef;
+import akka.actor.ExtendedActorSystem;
+import akka.persistence.AtomicWrite;
+import akka.persistence.DeleteMessagesFailure;
+import akka.persistence.DeleteMessagesSuccess;
+import akka.persistence.JournalProtocol.DeleteMessagesTo;
+import akka.persistence.JournalProtocol.LoopMessageSuccess;
+import akka.persistence.JournalProtocol.RecoverySuccess;
+import akka.persistence.JournalProtocol.ReplayMessages;
+import akka.persistence.JournalProtocol.ReplayMessagesFailure;
+import akka.persistence.JournalProtocol.ReplayedMessage;
+import akka.persistence.JournalProtocol.WriteMessageFailure;
+import akka.persistence.JournalProtocol.WriteMessageRejected;
+import akka.persistence.JournalProtocol.WriteMessageSuccess;
+import akka.persistence.JournalProtocol.WriteMessages;
+import akka.persistence.JournalProtocol.WriteMessagesFailed;
+import akka.persistence.JournalProtocol.WriteMessagesSuccessful$;
+import akka.persistence.Persistence;
+import akka.persistence.PersistentEnvelope;
+import akka.persistence.PersistentRepr;
+import akka.persistence.journal.EventAdapter;
+import akka.persistence.journal.EventAdapters;
+import akka.persistence.journal.Tagged;
+import com.typesafe.config.Config;
+import dev.heddle.akka.internal.AddressRef;
+import dev.heddle.akka.internal.Conversions;
+import dev.heddle.akka.persistence.Database.Entity;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.jvm.machine.ClockCalls;
+import java.lang.reflect.Constructor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A journal that keeps events in the simulated database. It implements Akka's journal protocol.
+ *
+ * <p>Writes are events of the execution. An actor recovers in one step, because it handles no other messages until
+ * then.
+ */
+final class SimulatedJournal extends AddressRef {
+    private static final long serialVersionUID = 1;
+
+    private final transient DatabaseAccess database;
+    private final transient ExtendedActorSystem system;
+    private final transient Config config;
+    private final boolean keepsReferences;
+
+    SimulatedJournal(DatabaseAccess database, ExtendedActorSystem system, String name, Config config) {
+        super(system.provider(), system.provider().rootPath().child("system").child(name));
+        this.database = database;
+        this.system = system;
+        this.config = config;
+        keepsReferences = config.getString("class").endsWith(".InmemJournal")
+                && !(config.hasPath("test-serialization") && config.getBoolean("test-serialization"));
+    }
+
+    @Override
+    public void $bang(Object message, ActorRef sender) {
+        if (message instanceof WriteMessages batch) {
+            List<PersistentEnvelope> writes = Conversions.list(batch.messages());
+            Runnable arrives = () -> write(batch, writes);
+            Consumer<Throwable> fails = cause -> fail(batch, writes, cause);
+            if (writes.stream().anyMatch(AtomicWrite.class::isInstance)) {
+                database.persist("persist " + text(writes), arrives, fails);
+            } else {
+                database.request("defer", arrives, fails);
+            }
+        } else if (message instanceof ReplayMessages request) {
+            replay(request);
+        } else if (message instanceof DeleteMessagesTo request) {
+            long last = request.toSequenceNr();
+            database.request("delete events to " + last, () -> {
+                entity(request.persistenceId()).events.headMap(last, true).clear();
+                request.persistentActor().tell(new DeleteMessagesSuccess(last), this);
+            }, cause -> request.persistentActor().tell(new DeleteMessagesFailure(cause, last), this));
+        } else {
+            throw DatabaseAccess.unknown("journal", message.getClass().getName());
+        }
+    }
+
+    private static String text(List<PersistentEnvelope> writes) {
+        List<Object> payloads = new ArrayList<>();
+        for (PersistentEnvelope write : writes) {
+            events(write).forEach(event -> payloads.add(event.payload()));
+        }
+        return ObjectText.of(payloads.size() == 1 ? payloads.get(0) : payloads);
+    }
+
+    private void write(WriteMessages batch, List<PersistentEnvelope> writes) {
+        for (PersistentEnvelope write : writes) {
+            for (PersistentRepr event : events(write)) {
+                if (entity(event.persistenceId()).events.containsKey(event.sequenceNr())) {
+                    fail(batch, writes, new IllegalStateException("event " + event.sequenceNr() + " of "
+                            + event.persistenceId() + " exists already; another actor has written it"));
+                    return;
+                }
+            }
+        }
+        batch.persistentActor().tell(WriteMessagesSuccessful$.MODULE$, this);
+        for (PersistentEnvelope write : writes) {
+            Exception rejected = save(events(write));
+            answer(batch, write, event -> rejected == null
+                    ? new WriteMessageSuccess(event, batch.actorInstanceId())
+                    : new WriteMessageRejected(event, rejected, batch.actorInstanceId()));
+        }
+    }
+
+    private void fail(WriteMessages batch, List<PersistentEnvelope> writes, Throwable cause) {
+        int count = (int) writes.stream().filter(AtomicWrite.class::isInstance).count();
+        batch.persistentActor().tell(failed(cause, count), this);
+        writes.forEach(write -> answer(batch, write,
+                event -> new WriteMessageFailure(event, cause, batch.actorInstanceId())));
+    }
+
+    /** Creates a {@code WriteMessagesFailed}, which has no write count before Akka 2.6.5. */
+    private static Object failed(Throwable cause, int count) {
+        Constructor<?> constructor = WriteMessagesFailed.class.getConstructors()[0];
+        try {
+            return constructor.getParameterCount() == 1
+                    ? constructor.newInstance(cause)
+                    : constructor.newInstance(cause, count);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create a " + constructor.getDeclaringClass(), e);
+        }
+    }
+
+    private void answer(WriteMessages batch, PersistentEnvelope write, Function<PersistentRepr, Object> answer) {
+        if (write instanceof AtomicWrite) {
+            events(write).forEach(event -> batch.persistentActor().tell(answer.apply(event), event.sender()));
+        } else {
+            batch.persistentActor().tell(
+                    new LoopMessageSuccess(write.payload(), batch.actorInstanceId()), write.sender());
+        }
+    }
+
+    /** Stores the events of an atomic write: all, or none if one cannot be serialized. Returns the cause, or null. */
+    private Exception save(List<PersistentRepr> events) {
+        try {
+            events.stream().map(this::store).toList().forEach(database.database()::append);
+            return null;
+        } catch (Exception e) {
+            return e;
+        }
+    }
+
+    private StoredEvent store(PersistentRepr event) {
+        EventAdapter adapter = adapters().get(event.payload().getClass());
+        String manifest = adapter.manifest(event.payload());
+        Object adapted = adapter.toJournal(event.payload());
+        Object payload = adapted instanceof Tagged tagged ? tagged.payload() : adapted;
+        PersistentRepr envelope = event.withPayload(null).withManifest(manifest.isEmpty() ? event.manifest() : manifest)
+                .update(event.sequenceNr(), event.persistenceId(), false, ActorRef.noSender(), event.writerUuid());
+        return new StoredEvent(database.key(config, event.persistenceId()), envelope,
+                keepsReferences ? StoredObject.reference(payload) : StoredObject.serialized(system, payload),
+                adapted instanceof Tagged tagged ? Set.copyOf(Conversions.list(tagged.tags())) : Set.of(),
+                ClockCalls.currentTimeMillis());
+    }
+
+    private void replay(ReplayMessages request) {
+        database.completeWrites();
+        ActorRef actor = request.persistentActor();
+        Entity entity = entity(request.persistenceId());
+        try {
+            entity.events.tailMap(request.fromSequenceNr(), true).values().stream()
+                    .takeWhile(event -> event.envelope().sequenceNr() <= request.toSequenceNr())
+                    .limit(request.max())
+                    .flatMap(event -> event.read(system, adapters()).stream())
+                    .forEach(event -> actor.tell(new ReplayedMessage(event), ActorRef.noSender()));
+            actor.tell(new RecoverySuccess(entity.highestSequenceNr), this);
+        } catch (Exception e) {
+            // Serializers also throw checked exceptions, which Scala does not declare.
+            actor.tell(new ReplayMessagesFailure(e), this);
+        }
+    }
+
+    private EventAdapters adapters() {
+        return Persistence.get(system).adaptersFor(this);
+    }
+
+    private Entity entity(String persistenceId) {
+        return database.database().entity(database.key(config, persistenceId));
+    }
+
+    private static List<PersistentRepr> events(PersistentEnvelope write) {
+        return write instanceof AtomicWrite atomic ? Conversions.list(atomic.payload()) : List.of();
+    }
+}

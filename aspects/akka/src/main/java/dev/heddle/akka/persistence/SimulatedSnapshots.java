@@ -1,0 +1,116 @@
+package dev.heddle.akka.persistence;
+
+import akka.actor.ActorRef;
+import akka.actor.ExtendedActorSystem;
+import akka.persistence.DeleteSnapshotFailure;
+import akka.persistence.DeleteSnapshotSuccess;
+import akka.persistence.DeleteSnapshotsFailure;
+import akka.persistence.DeleteSnapshotsSuccess;
+import akka.persistence.SaveSnapshotFailure;
+import akka.persistence.SaveSnapshotSuccess;
+import akka.persistence.SelectedSnapshot;
+import akka.persistence.SnapshotMetadata;
+import akka.persistence.SnapshotProtocol.DeleteSnapshot;
+import akka.persistence.SnapshotProtocol.DeleteSnapshots;
+import akka.persistence.SnapshotProtocol.LoadSnapshot;
+import akka.persistence.SnapshotProtocol.LoadSnapshotFailed;
+import akka.persistence.SnapshotProtocol.LoadSnapshotResult;
+import akka.persistence.SnapshotProtocol.SaveSnapshot;
+import akka.persistence.SnapshotSelectionCriteria;
+import com.typesafe.config.Config;
+import dev.heddle.akka.internal.AddressRef;
+import dev.heddle.jvm.machine.ClockCalls;
+import java.util.NavigableMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import scala.Option;
+
+/**
+ * A snapshot store that keeps snapshots in the simulated database. It implements Akka's protocol.
+ *
+ * <p>As in real stores, a snapshot is serialized when the request arrives, so it contains changes that its actor makes
+ * until then.
+ */
+final class SimulatedSnapshots extends AddressRef {
+    private static final long serialVersionUID = 1;
+
+    private final transient DatabaseAccess database;
+    private final transient ExtendedActorSystem system;
+    private final transient Config config;
+    /** False if the application has not configured a store. */
+    private final boolean present;
+
+    SimulatedSnapshots(DatabaseAccess database, ExtendedActorSystem system, String name, Config config) {
+        super(system.provider(), system.provider().rootPath().child("system").child(name));
+        this.database = database;
+        this.system = system;
+        this.config = config;
+        present = !config.getString("class").endsWith(".NoSnapshotStore");
+    }
+
+    @Override
+    public void $bang(Object message, ActorRef sender) {
+        if (message instanceof LoadSnapshot request) {
+            sender.tell(load(request), this);
+        } else if (message instanceof SaveSnapshot request) {
+            SnapshotMetadata given = request.metadata();
+            // Use copy, because it keeps a replica's metadata and also exists in versions without such metadata.
+            SnapshotMetadata metadata =
+                    given.copy(given.persistenceId(), given.sequenceNr(), ClockCalls.currentTimeMillis());
+            request("save snapshot " + metadata.sequenceNr(), sender, () -> {
+                snapshots(metadata.persistenceId())
+                        .put(metadata.sequenceNr(), StoredSnapshot.of(system, metadata, request.snapshot()));
+                return new SaveSnapshotSuccess(metadata);
+            }, cause -> new SaveSnapshotFailure(metadata, cause));
+        } else if (message instanceof DeleteSnapshot request) {
+            SnapshotMetadata metadata = request.metadata();
+            request("delete snapshot " + metadata.sequenceNr(), sender, () -> {
+                snapshots(metadata.persistenceId()).remove(metadata.sequenceNr());
+                return new DeleteSnapshotSuccess(metadata);
+            }, cause -> new DeleteSnapshotFailure(metadata, cause));
+        } else if (message instanceof DeleteSnapshots request) {
+            SnapshotSelectionCriteria criteria = request.criteria();
+            request("delete snapshots to " + criteria.maxSequenceNr(), sender, () -> {
+                snapshots(request.persistenceId()).values().removeIf(old -> criteria.matches(old.metadata()));
+                return new DeleteSnapshotsSuccess(criteria);
+            }, cause -> new DeleteSnapshotsFailure(criteria, cause));
+        } else {
+            throw DatabaseAccess.unknown("snapshot store", message.getClass().getName());
+        }
+    }
+
+    private Object load(LoadSnapshot request) {
+        SnapshotSelectionCriteria criteria = request.criteria().limit(request.toSequenceNr());
+        try {
+            Option<SelectedSnapshot> newest = Option.apply(null);
+            for (StoredSnapshot candidate : snapshots(request.persistenceId()).descendingMap().values()) {
+                if (criteria.matches(candidate.metadata())) {
+                    newest = Option.apply(candidate.read(system));
+                    break;
+                }
+            }
+            return new LoadSnapshotResult(newest, request.toSequenceNr());
+        } catch (Exception e) {
+            return new LoadSnapshotFailed(e);
+        }
+    }
+
+    private void request(String text, ActorRef sender, Supplier<Object> request, Function<Throwable, Object> failure) {
+        database.request(text, () -> {
+            Object answer;
+            try {
+                if (!present) {
+                    throw new IllegalStateException("no snapshot store is configured");
+                }
+                answer = request.get();
+            } catch (Exception e) {
+                answer = failure.apply(e);
+            }
+            sender.tell(answer, this);
+        }, cause -> sender.tell(failure.apply(cause), this));
+    }
+
+    private NavigableMap<Long, StoredSnapshot> snapshots(String persistenceId) {
+        return database.database().entity(database.key(config, persistenceId)).snapshots;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.heddle.akka.persistence;
+
+import akka.Done;
+import akka.actor.ExtendedActorSystem;
+import akka.persistence.state.DurableStateStoreProvider;
+import akka.persistence.state.javadsl.DurableStateStore;
+import akka.persistence.state.scaladsl.DurableStateUpdateStore;
+import akka.persistence.state.scaladsl.GetObjectResult;
+import dev.heddle.akka.internal.Conversions;
+import dev.heddle.akka.persistence.Database.Entity;
+import dev.heddle.harness.schedule.ObjectText;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import scala.Option;
+import scala.concurrent.Future;
+import scala.concurrent.Promise;
+import scala.concurrent.Promise$;
+import scala.util.Try;
+
+/** A store of durable states in the simulated database. */
+final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableStateStoreProvider {
+    private final DatabaseAccess database;
+    private final ExtendedActorSystem system;
+
+    SimulatedStates(DatabaseAccess database, ExtendedActorSystem system) {
+        this.database = database;
+        this.system = system;
+    }
+
+    @Override
+    public Future<GetObjectResult<Object>> getObject(String persistenceId) {
+        database.completeWrites();
+        Entity entity = database.database().entity(persistenceId);
+        return Promise$.MODULE$.<GetObjectResult<Object>>fromTry(Try.apply(() -> new GetObjectResult<>(
+                Option.apply(entity.state == null ? null : entity.state.read(system)), entity.revision))).future();
+    }
+
+    @Override
+    public Future<Done> upsertObject(String persistenceId, long revision, Object value, String tag) {
+        return update("persist state " + ObjectText.of(value), persistenceId, revision,
+                () -> StoredObject.serialized(system, value));
+    }
+
+    @Override
+    @Deprecated
+    public Future<Done> deleteObject(String persistenceId) {
+        return deleteObject(persistenceId, database.database().entity(persistenceId).revision + 1);
+    }
+
+    @Override
+    public Future<Done> deleteObject(String persistenceId, long revision) {
+        return update("delete state", persistenceId, revision, () -> null);
+    }
+
+    private Future<Done> update(String text, String persistenceId, long revision, Supplier<StoredObject> content) {
+        Promise<Done> answer = Promise$.MODULE$.apply();
+        database.persist(text, () -> answer.complete(Try.apply(() -> {
+            Entity entity = database.database().entity(persistenceId);
+            if (revision != entity.revision + 1) {
+                throw new IllegalStateException("revision " + revision + " of " + persistenceId + " follows revision "
+                        + entity.revision + " in the database; another actor has written it");
+            }
+            entity.state = content.get();
+            entity.revision = revision;
+            return Done.getInstance();
+        })), answer::failure);
+        return answer.future();
+    }
+
+    @Override
+    public akka.persistence.state.scaladsl.DurableStateStore<Object> scaladslDurableStateStore() {
+        return this;
+    }
+
+    @Override
+    public DurableStateStore<Object> javadslDurableStateStore() {
+        return new ForJava();
+    }
+
+    /** The same store with Java's futures. */
+    private final class ForJava implements akka.persistence.state.javadsl.DurableStateUpdateStore<Object> {
+        @Override
+        public CompletionStage<akka.persistence.state.javadsl.GetObjectResult<Object>> getObject(String persistenceId) {
+            return Conversions.toJava(SimulatedStates.this.getObject(persistenceId)).thenApply(GetObjectResult::toJava);
+        }
+
+        @Override
+        public CompletionStage<Done> upsertObject(String persistenceId, long revision, Object value, String tag) {
+            return Conversions.toJava(SimulatedStates.this.upsertObject(persistenceId, revision, value, tag));
+        }
+
+        @Override
+        @Deprecated
+        public CompletionStage<Done> deleteObject(String persistenceId) {
+            return Conversions.toJava(SimulatedStates.this.deleteObject(persistenceId));
+        }
+
+        @Override
+        public CompletionStage<Done> deleteObject(String persistenceId, long revision) {
+            return Conversions.toJava(SimulatedStates.this.deleteObject(persistenceId, revision));
+        }
+    }
+}

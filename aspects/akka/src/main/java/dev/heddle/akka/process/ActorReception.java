@@ -1,0 +1,87 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorRef;
+import akka.actor.ActorRefProvider;
+import akka.actor.ActorRefWithCell;
+import akka.actor.ActorSystemImpl;
+import akka.actor.InternalActorRef;
+import akka.actor.LocalActorRefProvider;
+import akka.actor.typed.javadsl.Adapter;
+import akka.remote.RemoteActorRefProvider;
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.akka.actor.ActorClient;
+import dev.heddle.akka.actor.ClientRef;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.system.process.ArrivedCommand;
+import dev.heddle.system.process.Resident;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import scala.collection.immutable.Map.Map1;
+
+/** Passes clients' commands to the actors of one process. */
+final class ActorReception {
+
+    private final ActorSystems systems;
+    private final Map<ActorRefProvider, ClientRefs> clients = new IdentityHashMap<>();
+    /** The actor that the scenario has chosen for commands, or null. */
+    private ActorRef entry;
+
+    ActorReception(ActorSystems systems) {
+        this.systems = systems;
+    }
+
+    /** Lets the actors of a new system, and other nodes, answer the clients of this process. */
+    void connect(ClientRefs refs) {
+        ActorRefProvider provider = refs.provider();
+        clients.put(provider, refs);
+        (provider instanceof LocalActorRefProvider local ? local : ((RemoteActorRefProvider) provider).local())
+                .registerExtraNames(new Map1<>(ClientRef.PARENT, refs));
+    }
+
+    /** Chooses the actor for commands without a path. If the object is no actor, the guardian gets them. */
+    void choose(Object actor) {
+        entry = actor instanceof ActorRef classic ? classic : actor == null ? null : classic(actor);
+    }
+
+    /** Has its own method, because Akka Typed may be missing from the class path. */
+    private static ActorRef classic(Object actor) {
+        return actor instanceof akka.actor.typed.ActorRef<?> typed ? Adapter.toClassic(typed) : null;
+    }
+
+    boolean hasEntry() {
+        return entry != null;
+    }
+
+    /** See {@link Resident#deliver}. */
+    boolean deliver(ArrivedCommand command, boolean arriving) {
+        InternalActorRef receiver = receiver(command.path());
+        if (receiver != null) {
+            Message arrived = command.arrived();
+            ClientRef client = clients.get(receiver.provider()).of(arrived.from(), arrived.operation());
+            Activity.passOn(arriving ? arrived : null,
+                    () -> receiver.tell(command.contents().apply(new ActorClient(client)), client));
+        }
+        return receiver != null;
+    }
+
+    /** Returns the actor with a path, or null if there is none yet. */
+    private InternalActorRef receiver(String path) {
+        if (path.isEmpty() && entry != null) {
+            return (InternalActorRef) entry;
+        }
+        List<ActorSystemImpl> running = systems.running();
+        for (ActorSystemImpl system : running) {
+            ActorRef actor = system.provider().resolveActorRef(system.provider().rootPath() + path);
+            if (path.isEmpty() ? system.guardianProps().isDefined() : actor instanceof ActorRefWithCell) {
+                return path.isEmpty() ? system.guardian() : (InternalActorRef) actor;
+            }
+        }
+        if (path.isEmpty() && !running.isEmpty()) {
+            throw HookError.wrong("the scenario", "sends commands to the guardian of a classic actor system, which"
+                    + " handles none; name the actor by its path, as in clientsSend(\"/user/shop\", …)");
+        }
+        return null;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.heddle.akka.process;
+
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.NamedTask;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The lanes in which Artery deserializes arriving messages in parallel. Each recipient has one lane, so messages to
+ * different actors may overtake each other for a moment.
+ *
+ * <p>Only messages to the application's own actors take a lane here. Such a message waits for a later step only if
+ * another one was sent after it, or its lane is occupied. Any other message is passed on after all lanes have been
+ * emptied, as a notification of an actor's death is in Artery.
+ */
+final class InboundLanes {
+    private final SimulatedProcess process;
+    private final Port port;
+    private final List<Waiting> waiting = new ArrayList<>();
+    /** The most recently sent message that takes a lane. */
+    private Message latest;
+
+    private record Waiting(Endpoint lane, Message message, Runnable dispatch) {}
+
+    InboundLanes(SimulatedProcess process) {
+        this.process = process;
+        port = process.jvm().port();
+    }
+
+    /** Called when another node sends a message that takes a lane. */
+    void expect(Message message) {
+        latest = message;
+    }
+
+    /**
+     * Passes an arriving message on, now or in a later step.
+     *
+     * @param lane the recipient, or null if the message takes no lane
+     */
+    void arrive(Endpoint lane, Message message, Runnable dispatch) {
+        if (lane != null && (message != latest || firstIn(lane) != null)) {
+            port.queue(message);
+            waiting.add(new Waiting(lane, message, dispatch));
+            port.ready(new NamedTask(lane, "inbound-lane", true), () -> passOn(firstIn(lane)));
+            return;
+        }
+        while (lane == null && !waiting.isEmpty()) {
+            passOn(waiting.get(0));
+        }
+        passOn(new Waiting(lane, message, dispatch));
+    }
+
+    private Waiting firstIn(Endpoint lane) {
+        return waiting.stream().filter(one -> one.lane == lane).findFirst().orElse(null);
+    }
+
+    /** @param next null if the message has been passed on already */
+    private void passOn(Waiting next) {
+        if (next != null) {
+            waiting.remove(next);
+            port.discard(next.message);
+            process.run(next.message.to(), () -> Activity.passOn(next.message, next.dispatch));
+        }
+    }
+}

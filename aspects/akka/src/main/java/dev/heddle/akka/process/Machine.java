@@ -1,0 +1,92 @@
+package dev.heddle.akka.process;
+
+import akka.actor.Address;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.akka.cluster.RemotingSettings;
+import dev.heddle.akka.persistence.PluginSettings;
+import dev.heddle.harness.delivery.Node;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The part of a node that outlives its processes: the configurations that they have used, and durable data. */
+final class Machine {
+
+    /**
+     * The number of configurations that are kept. The limit is needed because an application may have a different
+     * configuration at each start.
+     */
+    private static final int MAX_CONFIGS = 8;
+
+    final Node node;
+    /** The durable distributed data, by store and key. */
+    final Map<String, Map<String, Object>> durableData = new HashMap<>();
+
+    /** The settings that override the application's. */
+    private final Config overrides;
+    private final Deque<Configuration> known = new ArrayDeque<>();
+
+    /** The configuration of one actor system. It is kept, because merging it takes longer than simulating a minute. */
+    static final class Configuration {
+
+        final Config given;
+        final Config overridden;
+        final RemotingSettings remoting;
+        private Address address;
+        private Config complete;
+        /** Null until an actor system has started with {@link #complete}. */
+        private ConfigResults results;
+
+        private Configuration(Config given, Config overrides, ClassLoader loader) {
+            this.given = given;
+            overridden = PluginSettings.completed(
+                    overrides.withFallback(given).withFallback(ConfigFactory.defaultReference(loader)).resolve());
+            remoting = new RemotingSettings(overridden);
+        }
+
+        /** Returns the settings for an actor system with an address, which is null for a local system. */
+        Config at(Address wanted) {
+            if (complete == null || !Objects.equals(address, wanted)) {
+                address = wanted;
+                complete = wanted == null || wanted.equals(remoting.address(wanted.system()))
+                        ? overridden
+                        : remoting.with(wanted).withFallback(overridden);
+                results = null;
+            }
+            return complete;
+        }
+
+        /** Keeps the settings of an actor system that has started, so that Akka need not merge them again. */
+        void keep(Config merged) {
+            if (results == null) {
+                complete = merged;
+                results = new ConfigResults(merged);
+            }
+        }
+
+        ConfigResults results() {
+            return results;
+        }
+    }
+
+    Machine(Node node, Config overrides) {
+        this.node = node;
+        this.overrides = overrides;
+    }
+
+    /** Returns the application's configuration of a new actor system, with Heddle's settings. */
+    Configuration configure(Config given, ClassLoader loader) {
+        // Compare by value, because Akka creates an equal object at each start.
+        return known.stream().filter(one -> one.given.equals(given)).findFirst().orElseGet(() -> {
+            if (known.size() == MAX_CONFIGS) {
+                known.remove();
+            }
+            known.add(new Configuration(given, overrides, loader));
+            return known.getLast();
+        });
+    }
+}

@@ -1,0 +1,318 @@
+package dev.heddle.akka.process;
+
+import akka.actor.Actor;
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystemImpl;
+import akka.actor.Address;
+import akka.actor.CoordinatedShutdown;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.actor.ClientRef;
+import dev.heddle.akka.actor.DroppedMessages;
+import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.akka.cluster.ClusterView;
+import dev.heddle.akka.cluster.DowningDecision;
+import dev.heddle.akka.cluster.MemberList;
+import dev.heddle.akka.cluster.RemotingSettings;
+import dev.heddle.akka.cluster.SimulatedDurableStore;
+import dev.heddle.akka.persistence.Database;
+import dev.heddle.akka.service.DatabaseAdvice;
+import dev.heddle.akka.service.DatabaseCalls;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.system.process.ArrivedCommand;
+import dev.heddle.system.process.ProcessHost;
+import dev.heddle.system.process.Resident;
+import dev.heddle.system.scenario.ScenarioSystem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import scala.concurrent.ExecutionContext;
+
+/** One process of a node, with the actor systems that the application creates in it. */
+final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Host, SimulatedDurableStore.Host {
+    private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
+    private static final String SHARD = "akka.cluster.sharding.Shard";
+    private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
+    private static final String REPLICATOR = "akka.cluster.ddata.Replicator";
+    private static final String WRAPPERS = "akka.pattern.";
+    private static final String USER = "/user/";
+    private static final String SYSTEM = "/system/";
+    private static final String TEMP = "/temp/";
+    private static final String MANAGEMENT_PORT = "management.http.port";
+
+    final Machine machine;
+    final ProcessHost host;
+    final ActorSystems systems;
+    private final ActorReception reception;
+    private final NodeAddresses addresses;
+    private final Environment environment;
+    private final DatabaseCalls database;
+    /** The actors that the application started with {@code systemActorOf}. */
+    private final Set<ActorRef> started = new HashSet<>();
+    /** The application's running actors. */
+    private final List<Running> actors = new ArrayList<>();
+    /** The last decision of the split-brain resolver, or null. */
+    private DowningDecision downing;
+
+    /** The world outside of a process. */
+    interface Environment {
+        Definition definition();
+
+        Database database();
+
+        NodeAddresses addresses();
+
+        /** Returns the wire of a node's running process, or null. */
+        NodeWire wire(Node node);
+
+        Endpoint client(String name);
+
+        /** Lets a node without seed nodes look for its cluster. */
+        void discover(NodeHost host);
+
+        /** Called after the process of a node has ended. */
+        void ended(Node node);
+    }
+
+    /** @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty */
+    private record Running(ActorIdentity actor, String unique) {}
+
+    NodeHost(Machine machine, ProcessHost host, Environment environment) {
+        super(host.process(), environment.definition().messageText, environment.definition().corruptions);
+        this.machine = machine;
+        this.host = host;
+        this.environment = environment;
+        addresses = environment.addresses();
+        systems = new ActorSystems(machine, addresses);
+        wire = new NodeWire(process, addresses, texts(), environment::wire);
+        reception = new ActorReception(systems);
+        database = new DatabaseCalls(this, environment.database());
+        process.attach(this);
+    }
+
+    /** Returns the host whose code is running, or null if that code does not belong to a cluster's node. */
+    static NodeHost running() {
+        return current() instanceof NodeHost host ? host : null;
+    }
+
+    @Override
+    void created(ActorSystemImpl own) {
+        systems.add(own);
+        system(own);
+        DroppedMessages.report(this, own);
+        super.created(own);
+        own.whenTerminated().onComplete(result -> {
+            host.restartIfEnded();
+            return null;
+        }, ExecutionContext.fromExecutor(Runnable::run));
+        reception.connect(new ClientRefs(this, own.provider(), environment::client));
+        if (own == systems.clustered() && new RemotingSettings(own.settings().config()).seedNodes().isEmpty()) {
+            environment.discover(this);
+        }
+    }
+
+    String name() {
+        return machine.node.name();
+    }
+
+    @Override
+    public DatabaseCalls database() {
+        return database;
+    }
+
+    @Override
+    public Map<String, Object> durableData(String store) {
+        return machine.durableData.computeIfAbsent(store, name -> new TreeMap<>());
+    }
+
+    @Override
+    public Object connect(Object system, Object provider) {
+        return environment.definition().realRemoting
+                ? null
+                : super.connect(system, provider);
+    }
+
+    @Override
+    protected String responseText(Object message) {
+        return ScenarioSystem.responseText(environment.definition().commands(), message);
+    }
+
+    @Override
+    public boolean isStopping() {
+        return host.isStopping();
+    }
+
+    @Override
+    public boolean isActive() {
+        return system() != null;
+    }
+
+    @Override
+    public void started(Object result) {
+        wire.listen();
+        reception.choose(result);
+    }
+
+    @Override
+    public boolean isLeaving() {
+        return systems.clustered() != null && MemberList.hasLeft(systems.clustered());
+    }
+
+    /** Returns true if the system of the cluster has terminated, or if all systems have and the process is idle. */
+    @Override
+    public boolean hasEnded(boolean idle) {
+        List<ActorSystemImpl> running = systems.running();
+        return systems.clustered() != null && !running.contains(systems.clustered())
+                || running.isEmpty() && isActive() && idle;
+    }
+
+    @Override
+    public boolean shutDown() {
+        List<ActorSystemImpl> running = systems.running();
+        running.forEach(system -> process.run(machine.node.endpoint(),
+                () -> CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason())));
+        return !running.isEmpty();
+    }
+
+    @Override
+    public void crashed() {
+        environment.ended(machine.node);
+        database.crashed(machine.node);
+    }
+
+    @Override
+    public boolean hasEntry() {
+        return reception.hasEntry();
+    }
+
+    /** Returns true for the ports of remoting and of Akka Management. */
+    @Override
+    public boolean usesPort(int number) {
+        return addresses.isRemoting(machine.node, number) || systems.running().stream()
+                .map(system -> system.settings().config().getConfig("akka"))
+                .anyMatch(config -> config.hasPath(MANAGEMENT_PORT)
+                        && config.getString(MANAGEMENT_PORT).equals("" + number));
+    }
+
+    @Override
+    public boolean deliver(ArrivedCommand command, boolean arriving) {
+        return reception.deliver(command, arriving);
+    }
+
+    /** Records an actor that the application started with {@code systemActorOf}. */
+    void startedActor(ActorRef actor) {
+        started.add(actor);
+    }
+
+    @Override
+    protected ActorIdentity identify(ActorCell cell) {
+        String type = cell.props().actorClass().getName();
+        ActorCell parent = cellOf(cell.parent());
+        String parentType = parent == null ? "" : parent.props().actorClass().getName();
+        String path = pathOf(cell);
+        // A manager has a second child, whose class is nested in its own.
+        boolean singleton = parentType.equals(SINGLETON_MANAGER) && !type.startsWith(SINGLETON_MANAGER);
+        String unique = parentType.equals(SHARD) ? ClusterView.ENTITY + entity(path)
+                : singleton ? ClusterView.SINGLETON + singleton(path)
+                        : "";
+        boolean application = type.equals(TYPED_ACTOR)
+                ? (path + "/").startsWith(USER) || !unique.isEmpty() || started.contains(cell.self())
+                        || parent != null && mailbox(parent).actor().isApplication()
+                : !type.startsWith("akka.");
+        String name = nameOf(name(), systems.prefix(cell.system().name()), path);
+        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, name), application);
+        // Only the replicator directly below /system has the application's data. The others belong to sharding.
+        boolean showsState = application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length();
+        // Sharding has singletons and children of its own, but the application's may be wrapped in Akka's actors.
+        boolean own = application || path.startsWith(USER) || parentType.equals(SHARD) && type.startsWith(WRAPPERS);
+        if (showsState || own && !unique.isEmpty()) {
+            actors.add(new Running(actor, own ? unique : ""));
+        }
+        return actor;
+    }
+
+    /** Returns the name of a singleton, or the manager's name if the singleton has the default name. */
+    private static String singleton(String path) {
+        String[] names = path.split("/");
+        String own = names[names.length - 1];
+        return own.equals("singleton") ? names[names.length - 2] : own;
+    }
+
+    /** Returns the type and id of an entity, whose path is {@code …/TYPE/SHARD/ID}. */
+    private static String entity(String path) {
+        String[] names = path.split("/");
+        return names[names.length - 3] + "/" + names[names.length - 1];
+    }
+
+    @Override
+    public String nameOf(String address, String path) {
+        return nameOf(nameAt(address), "", path);
+    }
+
+    /** @param prefix the text that distinguishes the actor's system from the others in its process */
+    private static String nameOf(String owner, String prefix, String path) {
+        if (path.startsWith(ClientRef.PATH)) {
+            return Event.nodeOf(path.substring(ClientRef.PATH.length()));
+        } else if (path.startsWith(TEMP)) {
+            return owner + "/ask";
+        }
+        String folder = (path + "/").startsWith(USER) ? USER : path.startsWith(SYSTEM) ? SYSTEM : "/";
+        String below = prefix + path.substring(Math.min(path.length(), folder.length()));
+        return below.isEmpty() ? owner : owner + "/" + below;
+    }
+
+    /** Returns the name of the node at an address, or of this node if the address has no host. */
+    private String nameAt(String uri) {
+        return uri.contains("@") ? addresses.nameAt(uri) : name();
+    }
+
+    /** Returns the members of the node's cluster. */
+    MemberList members() {
+        return systems.clustered() == null
+                ? MemberList.NONE
+                : MemberList.of(systems.clustered(), other -> nameAt(other.toString()));
+    }
+
+    /** Records a decision of the split-brain resolver. */
+    void recordDowning(String decision, List<Address> members) {
+        downing = new DowningDecision(decision, members.stream().map(member -> nameAt(member.toString())).toList(),
+                members().voting());
+    }
+
+    @Override
+    public ClusterView view() {
+        actors.removeIf(running -> running.actor.cell().isTerminated());
+        List<String> unique = new ArrayList<>();
+        for (Running running : actors) {
+            if (!running.unique.isEmpty()) {
+                unique.add(running.unique);
+            }
+        }
+        boolean impaired = machine.node.wasSlow() || systems.clustered() != null
+                && CoordinatedShutdown.get(systems.clustered()).getShutdownReason().isPresent();
+        return new ClusterView(members(), new ClusterView.Running(unique, dataCenter(),
+                () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, impaired);
+    }
+
+    /** Returns the names of the node's cluster and of its data center, or an empty text. */
+    private String dataCenter() {
+        return systems.clustered() == null ? "" : MemberList.dataCenter(systems.clustered());
+    }
+
+    private static Object stateOf(Running running) {
+        Actor actor = running.actor.cell().actor();
+        return actor == null ? null : TypedActors.instance(actor);
+    }
+
+    @Override
+    public boolean isInHandler(Object state) {
+        return actors.stream().anyMatch(running -> running.actor.isInHandler() && stateOf(running) == state);
+    }
+}

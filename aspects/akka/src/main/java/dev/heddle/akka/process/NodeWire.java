@@ -1,0 +1,228 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorPath;
+import akka.actor.Address;
+import akka.actor.ExtendedActorSystem;
+import akka.remote.RemoteActorRefProvider;
+import dev.heddle.akka.cluster.RemotingSettings;
+import dev.heddle.akka.cluster.SimulatedTransport;
+import dev.heddle.akka.cluster.SimulatedTransport.Route;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.EnvironmentTimer;
+import dev.heddle.jvm.NamedTask;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The network between actor systems, as one process sees it. */
+final class NodeWire {
+
+    /** The time after which Artery tries again to reach a system that was not listening. */
+    private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The time for which Artery keeps messages to an address at which nobody listens. */
+    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final String USER = "/user";
+
+    private final SimulatedProcess process;
+    private final Node node;
+    private final Port port;
+    private final NodeAddresses addresses;
+    private final Texts texts;
+    private final Function<Node, NodeWire> peers;
+    private final InboundLanes lanes;
+    private final Map<Address, SystemWire> systems = new LinkedHashMap<>();
+
+    /** @param peers returns the wire of a node's running process, or null */
+    NodeWire(SimulatedProcess process, NodeAddresses addresses, Texts texts, Function<Node, NodeWire> peers) {
+        this.process = process;
+        this.addresses = addresses;
+        this.texts = texts;
+        this.peers = peers;
+        node = process.node();
+        port = process.jvm().port();
+        lanes = new InboundLanes(process);
+    }
+
+    /** Returns the transport of an actor system that is starting. */
+    Object connect(ExtendedActorSystem system, Object provider) {
+        RemotingSettings settings = new RemotingSettings(system.settings().config());
+        Address address = addresses.bind(node, settings.address(system.name()));
+        if (systems.values().stream().anyMatch(other -> other.isOpen() && other.address.host().equals(address.host())
+                && other.address.port().equals(address.port()))) {
+            throw SimulatedTransport.cannotBind(address);
+        }
+        SystemWire wire = at(address);
+        if (wire.transport != null) {
+            List<Consumer<SimulatedTransport>> kept = systems.remove(address).early;
+            wire = at(address);
+            wire.early.addAll(kept);
+        }
+        wire.seeds = settings.seedNodes();
+        wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
+        return wire.transport;
+    }
+
+    private SystemWire at(Address address) {
+        return systems.computeIfAbsent(address, SystemWire::new);
+    }
+
+    /** Returns the transport of the actor system with a provider, or null if it has none. */
+    Object transport(Object provider) {
+        for (SystemWire wire : systems.values()) {
+            if (wire.transport != null && wire.transport.provider() == provider) {
+                return wire.transport;
+            }
+        }
+        return null;
+    }
+
+    /** Called when an actor system has started. Early messages wait for Artery's next handshake. */
+    void systemStarted(Address address) {
+        SystemWire wire = systems.get(address);
+        if (wire != null && wire.early.isEmpty()) {
+            wire.listen();
+        } else if (wire != null) {
+            port.arm(new EnvironmentTimer(node, "handshake", port.nowNanos() + HANDSHAKE_NANOS,
+                    () -> process.run(node.endpoint(), wire::listen)));
+        }
+    }
+
+    /** Called when the main method has returned. Passes on the early messages. */
+    void listen() {
+        List.copyOf(systems.values()).stream().filter(wire -> wire.transport != null).forEach(SystemWire::listen);
+    }
+
+    /** Returns the endpoint of the actor at a path below {@code /user}, or null for any other path. */
+    private Endpoint laneOf(ActorPath recipient) {
+        String path = recipient.toStringWithoutAddress();
+        return (path + "/").startsWith(USER + "/")
+                ? port.endpoint(node, node.name() + path.substring(USER.length()))
+                : null;
+    }
+
+    /** The connections of one actor system. */
+    private final class SystemWire implements SimulatedTransport.Wire {
+
+        private final Address address;
+        /** The messages that arrived while the system was starting. Artery would keep them at their senders. */
+        private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
+        private List<Address> seeds;
+        private SimulatedTransport transport;
+        private boolean listening;
+
+        SystemWire(Address address) {
+            this.address = address;
+        }
+
+        /** A system that ends right after its start may never shut its transport down, but it frees the port. */
+        boolean isOpen() {
+            return transport != null && !transport.isClosed() && !transport.system().whenTerminated().isCompleted();
+        }
+
+        void listen() {
+            while (!early.isEmpty()) {
+                early.remove(0).accept(transport);
+            }
+            listening = true;
+        }
+
+        @Override
+        public Address address() {
+            return address;
+        }
+
+        private NodeWire peer(Address other) {
+            return addresses.at(other) == null ? null : peers.apply(addresses.at(other));
+        }
+
+        @Override
+        public SimulatedTransport at(Address other) {
+            NodeWire peer = peer(other);
+            return peer == null ? null : peer.at(other).transport;
+        }
+
+        @Override
+        public void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives) {
+            NodeWire receiver = peer(to.address());
+            if (receiver != null) {
+                Endpoint lane = route == Route.ORDINARY ? receiver.laneOf(to) : null;
+                // The systems of one process have a connection each.
+                String connection = (receiver == NodeWire.this ? "/connection-" + address.port().get() : "")
+                        + (route == Route.CONTROL ? "/control" : "");
+                Endpoint from =
+                        connection.isEmpty() ? node.endpoint() : port.endpoint(node, node.name() + connection);
+                Message sent = new RemoteMessage(from, receiver.node.endpoint(),
+                        new RemoteMessage.Content(message, texts, route != Route.ORDINARY),
+                        arrived -> receiver.at(to.address()).receive(arrives, lane, arrived));
+                if (lane != null) {
+                    receiver.lanes.expect(sent);
+                }
+                port.send(sent);
+            } else if (addresses.at(to.address()) == null) {
+                keep(to.address(), () -> send(to, message, route, arrives));
+            }
+        }
+
+        /**
+         * Keeps a message until a node claims its address. An address that stays unclaimed is reported unless it is a
+         * seed's, because a cluster may have fewer nodes than seeds.
+         */
+        private void keep(Address unknown, Runnable send) {
+            long deadline = port.nowNanos() + GIVE_UP_NANOS;
+            addresses.whenClaimed(unknown, () -> {
+                if (process.isAlive() && isOpen() && port.nowNanos() <= deadline) {
+                    send.run();
+                }
+            });
+            if (!seeds.contains(unknown) && process.hasPeers()) {
+                process.expectPeer("sent a message to " + unknown + ", but no node has that address",
+                        () -> addresses.at(unknown) != null
+                                || process.jvm().tcp().wasBound((Integer) unknown.port().get()));
+            }
+        }
+
+        private void receive(Consumer<SimulatedTransport> arrives, Endpoint lane, Message arrived) {
+            if (listening) {
+                lanes.arrive(lane, arrived, () -> NodeWire.this.at(address).pass(arrives));
+            } else {
+                early.add(arrives);
+            }
+        }
+
+        /** Passes a message on. If the system has ended, keeps the message for the next system at this address. */
+        private void pass(Consumer<SimulatedTransport> arrives) {
+            long deadline = port.nowNanos() + GIVE_UP_NANOS;
+            if (listening && isOpen()) {
+                arrives.accept(transport);
+            } else {
+                early.add(next -> {
+                    if (port.nowNanos() <= deadline) {
+                        arrives.accept(next);
+                    }
+                });
+            }
+        }
+
+        @Override
+        public void later(Runnable code) {
+            port.ready(new NamedTask(node.endpoint(), "outbound", true, true),
+                    () -> process.run(node.endpoint(), code));
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            transport.system().log().error(cause, "Failed to serialize message");
+            port.failed(new Failure(node.index(), node.name(), cause));
+        }
+    }
+}

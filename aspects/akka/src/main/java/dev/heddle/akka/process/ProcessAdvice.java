@@ -1,0 +1,57 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.Address;
+import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.UniqueAddress;
+import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.harness.schedule.ApplicationCode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The methods that the advice on the processes of a cluster calls. They change nothing for other actor systems. */
+public final class ProcessAdvice {
+    private ProcessAdvice() {}
+
+    /** Returns the configuration for a new actor system, with the node's address. */
+    public static Config config(ClassLoader loader, Config given, String name) {
+        return NodeHost.running() == null ? given : NodeHost.running().systems.configure(loader, given, name);
+    }
+
+    /** Called after an actor system has started. */
+    public static void systemCreated(ActorSystemImpl system) {
+        if (ActorHost.current() instanceof RemotingHost host) {
+            host.created(system);
+        }
+    }
+
+    /** Called when the split-brain resolver removes members from the cluster. */
+    public static void removes(Object decision, scala.collection.Iterable<UniqueAddress> members) {
+        if (NodeHost.running() != null) {
+            List<Address> addresses = new ArrayList<>();
+            members.foreach(member -> addresses.add(member.address()));
+            NodeHost.running().recordDowning(decision.toString(), addresses);
+        }
+    }
+
+    /** Returns the configuration cache of the running node, or null. */
+    public static ConfigResults configResults() {
+        return NodeHost.running() == null ? null : NodeHost.running().systems.configResults();
+    }
+
+    /** Called after a typed actor was started with {@code systemActorOf}, by Akka or by the application. */
+    public static void startedActor(Object actor) {
+        if (NodeHost.running() != null && isCalledByApplication()) {
+            NodeHost.running().startedActor(Adapter.toClassic((akka.actor.typed.ActorRef<?>) actor));
+        }
+    }
+
+    private static boolean isCalledByApplication() {
+        return StackWalker.getInstance().walk(frames -> frames
+                .dropWhile(frame -> !frame.getMethodName().equals("systemActorOf"))
+                .dropWhile(frame -> frame.getMethodName().startsWith("systemActorOf"))
+                .findFirst().filter(caller -> ApplicationCode.contains(caller.getClassName())).isPresent());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.heddle.akka.process;
+
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import java.util.function.Consumer;
+
+/** A serialized message between two nodes of a cluster. */
+final class RemoteMessage extends Message {
+    private final Content content;
+    /** The state of the application's message when it was sent, or null for a message of Akka. */
+    private final Object state;
+    private final Consumer<Message> arrives;
+
+    /** @param message the message before serialization, used for its text */
+    record Content(Object message, Texts texts, boolean lossless) {}
+
+    RemoteMessage(Endpoint from, Endpoint to, Content content, Consumer<Message> arrives) {
+        super(from, to);
+        this.content = content;
+        this.arrives = arrives;
+        state = Texts.isInternal(content.message) ? null : content.texts.state(content.message);
+    }
+
+    @Override
+    protected void perform() {
+        arrives.accept(this);
+    }
+
+    @Override
+    protected Message copy() {
+        return new RemoteMessage(from(), to(), content, arrives);
+    }
+
+    @Override
+    protected boolean lossless() {
+        return content.lossless;
+    }
+
+    @Override
+    protected boolean isRetransmitted() {
+        return true;
+    }
+
+    @Override
+    protected String describe() {
+        return state == null ? kind() : content.texts.text(state);
+    }
+
+    @Override
+    public String kind() {
+        String byClass = Texts.kind(content.message);
+        return byClass == null ? super.kind() : byClass;
+    }
+}

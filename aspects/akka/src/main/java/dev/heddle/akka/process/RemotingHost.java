@@ -1,0 +1,43 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.ExtendedActorSystem;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.cluster.RemotingAdvice;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.List;
+import java.util.function.Function;
+
+/** The actor systems of one process, with their network. Scenarios and tests differ only in the subclasses. */
+abstract class RemotingHost extends ActorHost implements RemotingAdvice.Host {
+
+    final SimulatedProcess process;
+    NodeWire wire;
+
+    RemotingHost(
+            SimulatedProcess process, Function<Object, String> custom, Function<Object, List<Object>> corruptions) {
+        super(process.jvm(), custom, corruptions);
+        this.process = process;
+    }
+
+    /** Called when the application has created an actor system. */
+    void created(ActorSystemImpl own) {
+        wire.systemStarted(own.provider().getDefaultAddress());
+    }
+
+    @Override
+    public SimulatedProcess process(Node node) {
+        return process;
+    }
+
+    @Override
+    public Object connect(Object system, Object provider) {
+        return wire.connect((ExtendedActorSystem) system, provider);
+    }
+
+    @Override
+    public Object transport(Object provider) {
+        return wire.transport(provider);
+    }
+}

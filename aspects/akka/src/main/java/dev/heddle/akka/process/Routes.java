@@ -1,0 +1,44 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorSystem;
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpHeader;
+import akka.http.javadsl.model.HttpMethods;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.server.Route;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.api.internal.http.HttpMessage;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** Runs routes of Akka HTTP without a server. That library may be missing, so only this class links to it. */
+public final class Routes {
+
+    private static final long BODY_MILLIS = 60_000;
+
+    private Routes() {}
+
+    /** Returns the response of a {@link Route}, which runs in the actor system of the calling node. */
+    public static CompletionStage<HttpMessage> respond(Object route, String url, HttpMessage request) {
+        ActorSystem system = ActorHost.current().system();
+        HttpRequest converted = HttpRequest.create(URI.create(url).resolve(request.word(1)).toString())
+                .withMethod(HttpMethods.lookup(request.word(0)).orElseThrow()).withEntity(request.body());
+        for (Map.Entry<String, String> header : request.headers().entrySet()) {
+            converted = header.getKey().equalsIgnoreCase("Content-Type")
+                    ? converted.withEntity(ContentTypes.parse(header.getValue()), request.body())
+                    : converted.addHeader(HttpHeader.parse(header.getKey(), header.getValue()));
+        }
+        return Source.single(converted).via(((Route) route).flow(system)).runWith(Sink.head(), system)
+                .thenCompose(response -> response.entity().toStrict(BODY_MILLIS, system).thenApply(entity -> {
+                    Map<String, String> headers = HttpMessage.newHeaders();
+                    response.getHeaders().forEach(header -> headers.put(header.name(), header.value()));
+                    if (!entity.isKnownEmpty()) {
+                        headers.put("Content-Type", entity.getContentType().toString());
+                    }
+                    return new HttpMessage("HTTP/1.1 " + response.status(), headers, entity.getData().toArray());
+                }));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.heddle.akka.process;
+
+import akka.actor.AddressFromURIString;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.heddle.akka.persistence.PluginSettings;
+import dev.heddle.api.internal.Definition;
+import java.util.List;
+
+/** The configuration of the actor systems of a scenario. */
+public final class ScenarioSettings {
+
+    /** The settings that switch off an actor system's loggers and shutdown hooks, and keep it from ending the JVM. */
+    private static final String QUIET = """
+            akka {
+              # Heddle records the lines of this logger and starts no other.
+              stdout-loglevel = ${akka.loglevel}
+              loggers = []
+              log-config-on-start = off
+              log-dead-letters = off
+              log-dead-letters-during-shutdown = off
+              jvm-shutdown-hooks = off
+              jvm-exit-on-fatal-error = off
+              coordinated-shutdown.run-by-jvm-shutdown-hook = off
+            }
+            """;
+
+    /** The settings if all nodes share one actor system. */
+    private static final String ONE_SYSTEM = """
+            akka {
+              actor.provider = local
+              coordinated-shutdown.run-by-actor-system-terminate = off
+            }
+            """;
+
+    /** The settings if each node is a process. */
+    private static final String PROCESSES = """
+            akka {
+              java-flight-recorder.enabled = off
+              coordinated-shutdown.exit-jvm = off
+              cluster.jmx.enabled = off
+              cluster.distributed-data.durable.store-actor-class = dev.heddle.akka.cluster.SimulatedDurableStore
+              cluster.sharding.distributed-data.durable.store-actor-class =
+                ${akka.cluster.distributed-data.durable.store-actor-class}
+              remote.artery.transport = tcp
+            }
+            """;
+
+    /** The settings if Heddle creates the actor systems of a cluster. */
+    private static final String CLUSTER = """
+            akka {
+              actor.provider = cluster
+              remote.artery.enabled = on
+            }
+            """;
+
+    private ScenarioSettings() {}
+
+    /** Returns the complete configuration of the actor system that all nodes share. */
+    public static Config ofSharedSystem(Definition scenario, ClassLoader loader) {
+        return PluginSettings.completed(ConfigFactory.parseString(QUIET + ONE_SYSTEM).withFallback(own(scenario))
+                .withFallback(ConfigFactory.load(loader)).resolve());
+    }
+
+    /** Returns the settings that override those of each actor system in a process. */
+    public static Config ofProcesses(Definition scenario) {
+        return ConfigFactory.parseString(QUIET + PROCESSES + (scenario.launcher == null ? "" : CLUSTER))
+                .withFallback(own(scenario));
+    }
+
+    private static Config own(Definition scenario) {
+        return scenario.configs.stream().map(ConfigFactory::parseString)
+                .reduce(ConfigFactory.empty(), (earlier, later) -> later.withFallback(earlier));
+    }
+
+    /** Returns the name for the actor systems of a cluster, which must be the name in the addresses of seed nodes. */
+    public static String systemName(Definition scenario) {
+        List<String> seeds = own(scenario).withFallback(ConfigFactory.load()).resolve()
+                .getConfig("akka").getStringList("cluster.seed-nodes");
+        return seeds.isEmpty() ? "cluster" : AddressFromURIString.parse(seeds.get(0)).system();
+    }
+}

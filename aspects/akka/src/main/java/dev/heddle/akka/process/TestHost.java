@@ -1,0 +1,165 @@
+package dev.heddle.akka.process;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorRefWithCell;
+import akka.actor.ActorSystem;
+import akka.actor.Cell;
+import akka.actor.StopChild;
+import akka.actor.Terminated;
+import akka.dispatch.sysmsg.SystemMessage;
+import akka.dispatch.sysmsg.Terminate;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The actor systems of one process of tests. They keep their own configuration, loggers and plugins. */
+public final class TestHost extends RemotingHost {
+    private static final String USER = "/user/";
+    private static final String PROBE = "/system/test";
+
+    /** The beginning of a path that names leave out. */
+    private static final Pattern FOLDERS = Pattern.compile("/(user/|system/(Materializers/[^/]+/)?)?");
+
+    private final TestProgram program;
+
+    /** The actor systems that have not terminated. */
+    private final List<NamedSystem> systems = new ArrayList<>();
+
+    /** The names of anonymous actors, by their paths. */
+    private final Map<String, String> names = new HashMap<>();
+
+    /** @param prefix the text before the names of the system's actors; empty for the only system */
+    private record NamedSystem(ActorSystem system, String prefix) {}
+
+    public TestHost(SimulatedProcess process, TestProgram program) {
+        super(process, null, message -> List.of());
+        NodeAddresses addresses = new NodeAddresses(List.of(process.node()), false, process.jvm().tcp());
+        wire = new NodeWire(process, addresses, texts(), node -> wire);
+        this.program = program;
+    }
+
+    @Override
+    public boolean runsTests() {
+        return true;
+    }
+
+    @Override
+    protected ActorIdentity identify(ActorCell cell) {
+        return new ActorIdentity(cell, endpoint(name(cell)), pathOf(cell).startsWith(USER));
+    }
+
+    private Endpoint endpoint(String name) {
+        return port.endpoint(process.node(), TestProgram.NODE + "/" + name);
+    }
+
+    /** Returns the name of an actor. An anonymous classic actor is named after its class, as in {@code Rooms$a}. */
+    private String name(Cell cell) {
+        String prefix = prefix(cell.system());
+        String path = pathOf(cell);
+        int slash = path.lastIndexOf('/');
+        if (slash >= USER.length() && path.startsWith(USER) && cell.parent() instanceof ActorRefWithCell parent) {
+            // The children of a router start before the router has its name.
+            name(parent.underlying());
+        }
+        if (path.startsWith(USER) && path.startsWith("$", slash + 1)) {
+            String type = cell.props().actorClass().getName();
+            String label = type.startsWith("akka.") ? "actor" : type.replaceAll("(\\$+(anon|[0-9]+))+$", "")
+                    .replaceFirst(".*[.$]", "");
+            names.put(path, (slash < USER.length() ? "" : name(path.substring(0, slash)) + "/") + label
+                    + path.substring(slash + 1));
+        }
+        return prefix + name(path);
+    }
+
+    private String name(String path) {
+        int slash = path.lastIndexOf('/');
+        if (names.containsKey(path)) {
+            return names.get(path);
+        } else if (slash >= USER.length() && path.startsWith(USER)) {
+            return name(path.substring(0, slash)) + path.substring(slash);
+        }
+        return path.equals("/") ? "root" : FOLDERS.matcher(path).replaceFirst("");
+    }
+
+    /** Returns the text that tells the actors of a system from those of the other systems that run now. */
+    private String prefix(ActorSystem system) {
+        for (NamedSystem known : systems) {
+            if (known.system == system) {
+                return known.prefix;
+            }
+        }
+        systems.removeIf(known -> known.system.whenTerminated().isCompleted());
+        String prefix = "";
+        for (int number = 1; isTaken(prefix); number++) {
+            prefix = system.name() + (number == 1 ? "" : "-" + number) + ":";
+        }
+        systems.add(new NamedSystem(system, prefix));
+        return prefix;
+    }
+
+    private boolean isTaken(String prefix) {
+        return systems.stream().anyMatch(known -> known.prefix.equals(prefix));
+    }
+
+    @Override
+    public String nameOf(String address, String path) {
+        return path.startsWith("/temp/") ? "ask" : name(path);
+    }
+
+    @Override
+    protected String responseText(Object message) {
+        throw new IllegalStateException("tests have no clients");
+    }
+
+    /** Returns a snapshot only for a recording, which the tests must not notice. */
+    @Override
+    protected Object snapshot(Object message) {
+        if (!port.log().recording()) {
+            return null;
+        }
+        return message instanceof String text
+                ? '"' + text + '"'
+                : SimulatedJvm.withoutEffect(() -> texts().state(message));
+    }
+
+    /** Adds sends to the log, with their source lines, because the explanation of a failure consists of them. */
+    @Override
+    protected void sends(Cell receiver, Object message) {
+        if (message instanceof StopChild stop && stop.child() instanceof ActorRefWithCell child) {
+            sends(child.underlying(), new Terminate());
+        } else if (port.log().recording()
+                && (pathOf(receiver).startsWith(USER) || pathOf(receiver).startsWith(PROBE))) {
+            String action = SimulatedJvm.withoutEffect(() -> action(receiver, message));
+            if (action != null) {
+                port.log().add(LogLine.ACTION, action, null);
+            }
+        }
+    }
+
+    /** Returns the words for a send, or null if it is only a detail of how Akka works. */
+    private String action(Cell receiver, Object message) {
+        StackTraceElement[] stack = new Throwable().getStackTrace();
+        String place = program.place(stack);
+        if (Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("replaceWith"))) {
+            // The temporary cell of an actor hands over messages that were reported when they were sent.
+            return null;
+        } else if (message instanceof SystemMessage) {
+            boolean stops = message instanceof Terminate && !place.isEmpty();
+            return stops ? "stops " + name(receiver) + LogLine.AT + place : null;
+        } else if (place.isEmpty() && Texts.isInternal(message) && !(message instanceof Terminated)
+                && !pathOf(receiver).startsWith(PROBE)) {
+            return null;
+        }
+        return "sends " + texts().text(snapshot(message)) + " to " + name(receiver) + LogLine.AT + place;
+    }
+}

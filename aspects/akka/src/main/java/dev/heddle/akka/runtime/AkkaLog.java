@@ -1,0 +1,24 @@
+package dev.heddle.akka.runtime;
+
+import akka.event.Logging.Error;
+import akka.event.Logging.LogEvent;
+import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.jvm.SimulatedJvm;
+
+/** Adds Akka's log events to the log of the execution. */
+public final class AkkaLog {
+    private static final String[] LEVELS = {"OFF", "ERROR", "WARN", "INFO", "DEBUG"};
+
+    private AkkaLog() {}
+
+    /** Adds an event to the log of the running execution; returns false if there is none. */
+    public static boolean takes(Object event) {
+        ApplicationLog log = ApplicationLog.current();
+        if (log != null && log.recording() && event instanceof LogEvent logged) {
+            Throwable cause = event instanceof Error error ? error.cause() : null;
+            log.add(LEVELS[logged.level()], SimulatedJvm.withoutEffect(() -> ObjectText.of(logged.message())), cause);
+        }
+        return log != null;
+    }
+}

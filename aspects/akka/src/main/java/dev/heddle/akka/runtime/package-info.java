@@ -1,0 +1,2 @@
+/** The state that Akka keeps for the whole JVM: its logger, caches and counters. */
+package dev.heddle.akka.runtime;

@@ -1,0 +1,78 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.Actor;
+import akka.actor.Props;
+import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.api.akka.ActorFactory;
+import dev.heddle.api.akka.NodeContext;
+import dev.heddle.api.internal.Hooks;
+import dev.heddle.harness.failure.HookError;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.util.stream.Stream;
+
+/**
+ * The factory for the actor of a node. Akka needs the actor's class before it creates the actor, so the class is
+ * derived from the scenario's function.
+ */
+final class NodeActor {
+    private final ActorFactory<?> factory;
+    private final NodeContext node;
+    private final Class<?> type;
+
+    NodeActor(ActorFactory<?> factory, NodeContext node) {
+        this.factory = factory;
+        this.node = node;
+        type = resultType(factory);
+    }
+
+    /** Returns the {@code Props} of a new actor. */
+    @SuppressWarnings("unchecked")
+    Props props() {
+        if (Props.class.isAssignableFrom(type)) {
+            return (Props) Hooks.required(hook(), this::create);
+        } else if (TypedActors.isBehavior(type)) {
+            return TypedActors.props(this::create);
+        }
+        Class<Actor> actor = Actor.class.isAssignableFrom(type) ? (Class<Actor>) type : Actor.class;
+        return Props.create(actor, () -> {
+            Object created = factory.create(node);
+            if (created instanceof Actor own) {
+                return own;
+            }
+            throw HookError.wrong(hook(), "returned " + (created == null ? "null" : "a " + created.getClass().getName())
+                    + "; it must return a new actor, a Behavior or Props");
+        });
+    }
+
+    private String hook() {
+        return "the function of node '" + node.name() + "'";
+    }
+
+    private Object create() {
+        try {
+            return factory.create(node);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the class that a function declares to return, as the compiler inferred it. */
+    private static Class<?> resultType(ActorFactory<?> factory) {
+        try {
+            Method serialized = factory.getClass().getDeclaredMethod("writeReplace");
+            serialized.setAccessible(true);
+            SerializedLambda lambda = (SerializedLambda) serialized.invoke(factory);
+            ClassLoader loader = factory.getClass().getClassLoader();
+            return MethodType.fromMethodDescriptorString(lambda.getInstantiatedMethodType(), loader).returnType();
+        } catch (ReflectiveOperationException notALambda) {
+            return Stream.of(factory.getClass().getMethods())
+                    .filter(method -> method.getName().equals("create") && !method.isBridge())
+                    .<Class<?>>map(Method::getReturnType)
+                    .findFirst().orElse(Object.class);
+        }
+    }
+}

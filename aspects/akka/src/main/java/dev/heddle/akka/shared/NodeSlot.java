@@ -1,0 +1,122 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystemImpl;
+import akka.actor.DeadLetter;
+import akka.dispatch.Envelope;
+import akka.dispatch.sysmsg.SystemMessage;
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.actor.Receiver;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The adapter's state of a node that is a top-level actor. It receives the messages to the node's address. */
+final class NodeSlot implements Receiver {
+    final Node node;
+    /** The watches that wait for the node's first start. */
+    final List<SystemMessage> earlyWatches = new ArrayList<>();
+    SimulatedProcess process;
+    /** The node's top-level actor, or null if the node is down. */
+    ActorIdentity top;
+    private int names;
+    private int asks;
+
+    NodeSlot(Node node) {
+        this.node = node;
+    }
+
+    /** Begins a new incarnation. */
+    void begin(SimulatedProcess started) {
+        process = started;
+        names = 0;
+        asks = 0;
+    }
+
+    /** Clears the state of the last execution. */
+    void reset() {
+        top = null;
+        process = null;
+        earlyWatches.clear();
+    }
+
+    /** Returns a name for an actor that the node creates at top level without a name. */
+    String nextName() {
+        return "$" + node.name() + "-" + ++names;
+    }
+
+    /** Returns the last part of the path of the node's next ask. */
+    String nextAsk() {
+        return node.name() + PendingAsks.MARK + ++asks;
+    }
+
+    @Override
+    public Endpoint endpoint() {
+        return node.endpoint();
+    }
+
+    @Override
+    public void accept(Envelope envelope, Message arrived) {
+        enqueue(top == null ? null : top.cell(), envelope, arrived);
+    }
+
+    /**
+     * Returns a receiver for one of the node's actors. A message to the top-level actor reaches the incarnation that
+     * runs when the message arrives.
+     */
+    Receiver receiver(ActorIdentity actor) {
+        return actor.isTop() ? this : new Child(actor.endpoint(), actor::cell);
+    }
+
+    /** Returns a receiver for a path below the top-level actor. The path is resolved when a message arrives. */
+    Receiver receiver(Endpoint endpoint, String path) {
+        return new Child(endpoint, () -> {
+            ActorCell cell = top == null ? null : top.cell();
+            for (String name : path.split("/")) {
+                cell = cell == null ? null : ActorHost.cellOf(cell.getSingleChild(name));
+            }
+            return cell;
+        });
+    }
+
+    /** @param cell null if there is no such actor */
+    private void enqueue(ActorCell cell, Envelope envelope, Message arrived) {
+        process.run(arrived.to(), () -> {
+            if (cell != null) {
+                Activity.passOn(arrived, () -> cell.sendMessage(envelope));
+            } else {
+                ActorSystemImpl system = ActorHost.current().system();
+                ActorRef receiver = system.provider().resolveActorRef(system.guardian().path().child(node.name()));
+                system.deadLetters().tell(
+                        new DeadLetter(envelope.message(), envelope.sender(), receiver), envelope.sender());
+            }
+        });
+    }
+
+    private final class Child implements Receiver {
+        private final Endpoint endpoint;
+        private final Supplier<ActorCell> cell;
+
+        Child(Endpoint endpoint, Supplier<ActorCell> cell) {
+            this.endpoint = endpoint;
+            this.cell = cell;
+        }
+
+        @Override
+        public Endpoint endpoint() {
+            return endpoint;
+        }
+
+        @Override
+        public void accept(Envelope envelope, Message arrived) {
+            enqueue(cell.get(), envelope, arrived);
+        }
+    }
+}

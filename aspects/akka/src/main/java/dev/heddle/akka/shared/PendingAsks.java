@@ -1,0 +1,60 @@
+package dev.heddle.akka.shared;
+
+import akka.dispatch.Envelope;
+import akka.pattern.PromiseActorRef;
+import dev.heddle.akka.actor.Receiver;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The unanswered asks of all nodes. An answer from another node has to cross the network. */
+final class PendingAsks {
+    /** Separates the node's name from the number in the path of an ask. */
+    static final String MARK = "-ask$";
+    /** Follows the node's name in the name of an ask's temporary actor. */
+    static final String ASKER = "/ask";
+
+    /** The asks by the last part of their path. */
+    private final Map<String, Ask> open = new LinkedHashMap<>();
+
+    /** Records an ask of the running node. */
+    void open(PromiseActorRef promise, SimulatedProcess process) {
+        Endpoint asker = process.jvm().port().endpoint(process.node(), process.node().name() + ASKER);
+        open.put(promise.path().name(), new Ask(promise, process, asker));
+    }
+
+    /**
+     * Returns the ask as a receiver if its answer comes from another node. Otherwise closes the ask and returns null,
+     * so that Akka handles the answer at once.
+     */
+    Receiver remoteAsk(PromiseActorRef promise, Endpoint answering) {
+        Ask ask = open.isEmpty() ? null : open.get(promise.path().name());
+        if (ask == null || ask.promise != promise) {
+            return null;
+        } else if (answering != null && answering.node() != ask.endpoint.node()) {
+            return ask;
+        }
+        open.remove(promise.path().name());
+        return null;
+    }
+
+    /** Stops all open asks after an execution. They would otherwise stay registered in the reused actor system. */
+    void abandon() {
+        List<Ask> left = List.copyOf(open.values());
+        open.clear();
+        left.forEach(ask -> ask.promise.stop());
+    }
+
+    private record Ask(PromiseActorRef promise, SimulatedProcess process, Endpoint endpoint) implements Receiver {
+        /** Only the incarnation that asked receives the answer. */
+        @Override
+        public void accept(Envelope envelope, Message arrived) {
+            if (process.isAlive()) {
+                process.run(endpoint, () -> promise.tell(envelope.message(), envelope.sender()));
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorContext;
+import akka.actor.ActorPath;
+import akka.actor.ActorRef;
+import akka.dispatch.Envelope;
+import akka.dispatch.sysmsg.SystemMessage;
+import akka.dispatch.sysmsg.Terminate;
+import akka.pattern.PromiseActorRef;
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.AkkaMessage;
+import dev.heddle.akka.actor.NoClusterException;
+import dev.heddle.akka.actor.Receiver;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The methods that advice calls to keep the nodes of one actor system apart. */
+public final class SharedAdvice {
+    /** Packages whose extensions keep no state between executions. */
+    private static final List<String> STATELESS =
+            List.of("akka.actor.", "akka.event.", "akka.persistence.", "akka.serialization.", "akka.util.");
+
+    private SharedAdvice() {}
+
+    /** Returns true if the calling thread runs code of an actor system that several nodes share. */
+    public static boolean isShared() {
+        return ActorHost.current() instanceof SharedHost;
+    }
+
+    /** Returns the host whose code is running, or null if the nodes do not share an actor system. */
+    private static SharedHost host() {
+        return ActorHost.current() instanceof SharedHost host ? host : null;
+    }
+
+    /** Returns the node whose code is running, or null. */
+    private static NodeSlot node() {
+        SharedHost host = host();
+        return host == null ? null : host.running();
+    }
+
+    private static boolean isGuardian(ActorCell actor) {
+        return actor.self() == actor.systemImpl().guardian();
+    }
+
+    /** Returns true if a system message was redirected to the node's current actor. */
+    public static boolean redirects(ActorCell receiver, SystemMessage message) {
+        if (message instanceof Terminate && isGuardian(receiver)) {
+            terminatesSystem();
+        }
+        return host() != null && host().redirects(receiver, message);
+    }
+
+    /** Returns the uid of a node's top-level actor that is being created, or 0 for other actors. */
+    public static int uid() {
+        return host() == null ? 0 : host().nextUid(0);
+    }
+
+    /** Returns the name of an anonymous actor that a node creates at top level, or null for other actors. */
+    public static String anonymousName(ActorCell parent) {
+        return node() != null && isGuardian(parent) ? node().nextName() : null;
+    }
+
+    /** Called after an actor was created from outside of its parent. */
+    public static void attached(ActorRef actor) {
+        if (host() != null) {
+            host().adopt(actor);
+            afterBackgroundWork();
+        }
+    }
+
+    /** Returns the path of an ask's temporary actor. */
+    public static ActorPath askPath(ActorPath original) {
+        return node() == null || original.name().contains(PendingAsks.MARK)
+                ? original
+                : original.parent().child(node().nextAsk());
+    }
+
+    /** Called when an ask begins. */
+    public static void asked(PromiseActorRef ask) {
+        if (ActorHost.current() != null) {
+            // Akka numbers the path on first use. Use it now, or recording an execution could change the numbers.
+            ask.path();
+        }
+        if (node() != null) {
+            host().asks.open(ask, node().process);
+        }
+    }
+
+    /** Returns true if an answer goes to the network instead of its ask. */
+    public static boolean divertsAnswer(PromiseActorRef ask, Object message, ActorRef sender) {
+        SharedHost host = host();
+        Receiver remote = host == null ? null : host.asks.remoteAsk(ask, SimulatedThread.currentOwner());
+        if (remote != null) {
+            Envelope envelope = Envelope.apply(message, sender, host.system());
+            host.jvm().port().send(AkkaMessage.remote(SimulatedThread.currentOwner(), remote, envelope, host.texts()));
+        }
+        return remote != null;
+    }
+
+    /** Called before an actor system is created. */
+    public static void createsSystem() {
+        refuseIfCalledByNode("created another actor system", "use getContext().getSystem() instead");
+    }
+
+    /** Called before an actor system terminates. */
+    public static void terminatesSystem() {
+        refuseIfCalledByNode("ended the actor system, which it shares with the other nodes under test",
+                "stop the node's actor with getContext().stop(getSelf())");
+    }
+
+    private static void refuseIfCalledByNode(String what, String remedy) {
+        if (node() != null) {
+            host().touched();
+            throw SimulatedThread.current().refuse(what, remedy);
+        }
+    }
+
+    /**
+     * Stops the node of a failed top-level actor instead of terminating the actor system. Returns false if the
+     * supervisor is not the guardian, or the actor belongs to no node.
+     */
+    public static boolean endsNode(ActorContext supervisor, ActorRef child) {
+        return host() != null && supervisor instanceof ActorCell cell && isGuardian(cell) && host().stopNodeOf(child);
+    }
+
+    /** Creates an extension, given its classic or typed id. Akka's own extensions belong to no node. */
+    public static Object createExtension(Object id, Supplier<Object> create) {
+        SharedHost host = host();
+        String name = id.getClass().getName();
+        if (host == null) {
+            return create.get();
+        } else if (name.equals("akka.cluster.Cluster$")) {
+            throw new NoClusterException();
+        } else if (STATELESS.stream().noneMatch(name::startsWith)) {
+            host.touched();
+        }
+        Activity creator = Activity.current();
+        creator.extensions(1);
+        try {
+            return name.startsWith("akka.") ? inBackground(create) : create.get();
+        } finally {
+            creator.extensions(-1);
+        }
+    }
+
+    /** Runs work that Akka does once for all nodes. */
+    public static Object inBackground(Supplier<Object> work) {
+        return node() == null ? work.get() : host().jvm().background().call(null, work);
+    }
+
+    /**
+     * Lets new system actors start, so that a node finds them running, as it would in a reused system. Does nothing
+     * while an extension is being created, because the actors may need that extension.
+     */
+    public static void afterBackgroundWork() {
+        if (node() != null && Activity.current().extensions(0) == 0) {
+            host().jvm().runDeferred();
+        }
+    }
+}

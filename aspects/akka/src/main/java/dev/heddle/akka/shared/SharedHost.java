@@ -1,0 +1,288 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.ActorCell;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystemImpl;
+import akka.actor.InternalActorRef;
+import akka.actor.Terminated;
+import akka.dispatch.Envelope;
+import akka.dispatch.sysmsg.SystemMessage;
+import akka.dispatch.sysmsg.Unwatch;
+import akka.dispatch.sysmsg.Watch;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.actor.AkkaMessage;
+import dev.heddle.akka.actor.ClientRef;
+import dev.heddle.akka.actor.ControlledCell;
+import dev.heddle.akka.actor.ScheduledMailbox;
+import dev.heddle.akka.persistence.Database;
+import dev.heddle.akka.service.DatabaseAdvice;
+import dev.heddle.akka.service.DatabaseCalls;
+import dev.heddle.api.Commands;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.scenario.ScenarioSystem;
+import dev.heddle.system.service.ServiceCalls;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The host of an actor system that all nodes share. Each node is a top-level actor with its descendants.
+ *
+ * <p>Akka's own actors belong to no node. They handle a node's messages as steps of that node, and everything else at
+ * once, in the {@linkplain SimulatedJvm#background background}. So a reused system behaves like a new one.
+ */
+final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
+    private static final String USER = "/user/";
+    private static final String TEMP = "/temp/";
+    /** Akka Typed starts this actor on first use. It keeps no state between executions. */
+    private static final String EVENT_STREAM = "/system/eventstream";
+
+    final PendingAsks asks = new PendingAsks();
+    private final Commands commands;
+    private final ServiceCalls services;
+    private final DatabaseCalls database = new DatabaseCalls(this, new Database());
+    private final Map<String, NodeSlot> byName = new HashMap<>();
+    private final List<NodeSlot> slots = new ArrayList<>();
+    /** The actors that nodes have created outside of their own actors, by path. */
+    private final Map<String, Adopted> adopted = new LinkedHashMap<>();
+    private final List<ScheduledMailbox> mailboxes = new ArrayList<>();
+    private int nextUid;
+    private boolean stopping;
+    private boolean touched;
+
+    private record Adopted(NodeSlot creator, InternalActorRef actor) {}
+
+    SharedHost(SimulatedJvm jvm, Definition definition, List<Node> nodes, ServiceCalls services) {
+        super(jvm, definition.messageText, definition.corruptions);
+        this.services = services;
+        commands = definition.commands();
+        for (Node node : nodes) {
+            slots.add(new NodeSlot(node));
+            byName.put(node.name(), slot(node));
+        }
+        jvm.background().attach(this);
+    }
+
+    void started(ActorSystemImpl started) {
+        system(started);
+    }
+
+    NodeSlot slot(Node node) {
+        return slots.get(node.index());
+    }
+
+    /** Returns the node whose code is running, or null. */
+    NodeSlot running() {
+        return SimulatedThread.currentOwner() == null ? null : slot(SimulatedThread.currentOwner().node());
+    }
+
+    @Override
+    public SimulatedProcess process(Node node) {
+        return slot(node).process;
+    }
+
+    @Override
+    public DatabaseCalls database() {
+        return database;
+    }
+
+    ServiceCalls services() {
+        return services;
+    }
+
+    @Override
+    protected String responseText(Object message) {
+        return ScenarioSystem.responseText(commands, message);
+    }
+
+    // ---- actors and their nodes ----
+
+    @Override
+    public ScheduledMailbox mailbox(ActorCell cell) {
+        boolean isNew = ((ControlledCell) cell).scheduledMailbox() == null;
+        ScheduledMailbox mailbox = super.mailbox(cell);
+        if (isNew) {
+            mailboxes.add(mailbox);
+        }
+        return mailbox;
+    }
+
+    @Override
+    protected ActorIdentity identify(ActorCell cell) {
+        String path = pathOf(cell);
+        NodeSlot slot = owner(path);
+        if (slot == null) {
+            touched |= system() != null && !path.equals(EVENT_STREAM);
+            return new ActorIdentity(cell, null, false);
+        }
+        boolean stream = cell.props().actorClass().getName().startsWith("akka.stream.");
+        // Streams advance counters in the actor system, so it cannot be reused.
+        touched |= stream;
+        ActorIdentity actor =
+                new ActorIdentity(cell, port.endpoint(slot.node, nameOf("", path)), path.startsWith(USER) && !stream);
+        if (actor.isTop() && !cell.isTerminated()) {
+            slot.top = actor;
+        }
+        return actor;
+    }
+
+    /** Returns the node of the actor at a path, or null. */
+    private NodeSlot owner(String path) {
+        String ancestor = adoptedAncestor(path);
+        return ancestor != null ? adopted.get(ancestor).creator
+                : path.startsWith(USER) ? byName.get(Event.nodeOf(path.substring(USER.length())))
+                        : null;
+    }
+
+    /** Returns the path of the adopted actor that is at or above a path, or null. */
+    private String adoptedAncestor(String path) {
+        for (String above = path; !adopted.isEmpty() && !above.isEmpty();
+                above = above.substring(0, above.lastIndexOf('/'))) {
+            if (adopted.containsKey(above)) {
+                return above;
+            }
+        }
+        return null;
+    }
+
+    /** Assigns a new actor to the running node if its parent belongs to no node, as with the actors of a stream. */
+    void adopt(ActorRef created) {
+        String path = created.path().toStringWithoutAddress();
+        if (running() != null && owner(path) == null) {
+            adopted.put(path, new Adopted(running(), (InternalActorRef) created));
+        }
+    }
+
+    @Override
+    public String nameOf(String address, String path) {
+        String ancestor = adoptedAncestor(path);
+        if (ancestor != null) {
+            return adopted.get(ancestor).creator.node.name() + "/~" + path.substring(ancestor.lastIndexOf('/') + 1);
+        } else if (path.startsWith(USER)) {
+            return (owner(path) == null ? "~" : "") + path.substring(USER.length());
+        } else if (path.startsWith(TEMP) && path.contains(PendingAsks.MARK)) {
+            return path.substring(TEMP.length(), path.indexOf(PendingAsks.MARK)) + PendingAsks.ASKER;
+        }
+        return path.startsWith(ClientRef.PATH) ? path.substring(ClientRef.PATH.length()) : path.substring(1);
+    }
+
+    /** Sets the uid of the next actor, which is a node's top-level actor, and returns the previous value or 0. */
+    int nextUid(int uid) {
+        int previous = nextUid;
+        nextUid = uid;
+        return previous;
+    }
+
+    // ---- messages between nodes ----
+
+    @Override
+    protected boolean diverts(ScheduledMailbox receiver, Envelope envelope) {
+        Endpoint to = receiver.actor().endpoint();
+        Endpoint from = to == null ? null : sender(envelope);
+        if (from != null && from.node() != to.node()) {
+            NodeSlot slot = slot(to.node());
+            port.send(AkkaMessage.remote(from, slot.receiver(receiver.actor()), envelope, texts()));
+            return true;
+        }
+        return to != null && !to.node().up();
+    }
+
+    /**
+     * Returns the real sender of a message: the running actor, whatever the envelope says. A {@code Terminated}
+     * message comes from the dead actor, after that actor's last message.
+     */
+    private Endpoint sender(Envelope envelope) {
+        if (!(envelope.message() instanceof Terminated terminated)) {
+            return SimulatedThread.currentOwner();
+        }
+        ActorCell dead = cellOf(terminated.actor());
+        NodeSlot slot = owner(terminated.actor().path().toStringWithoutAddress());
+        Endpoint endpoint = dead != null ? mailbox(dead).actor().endpoint()
+                : slot != null ? slot.node.endpoint() : null;
+        return endpoint == null ? SimulatedThread.currentOwner() : endpoint;
+    }
+
+    /** Redirects a watch on a crashed actor to the node's current actor. Returns false for other system messages. */
+    boolean redirects(ActorCell cell, SystemMessage message) {
+        if (!(message instanceof Watch || message instanceof Unwatch) || !cell.isTerminated()) {
+            return false;
+        }
+        ActorIdentity old = mailbox(cell).actor();
+        ActorIdentity present = old.isTop() ? slot(old.endpoint().node()).top : null;
+        if (present == null || present == old || present.cell().isTerminated()) {
+            return false;
+        }
+        present.cell().sendSystemMessage(message);
+        return true;
+    }
+
+    // ---- crashes ----
+
+    /** Stops all actors of a node that is down. Nothing that they do has an effect. */
+    void crashed(NodeSlot slot) {
+        whileStopping(() -> {
+            mailboxes.removeIf(mailbox -> mailbox.actor().cell().isTerminated());
+            List.copyOf(mailboxes).forEach(ScheduledMailbox::changed);
+            stopActors(slot);
+        });
+        database.crashed(slot.node);
+        slot.top = null;
+    }
+
+    private void whileStopping(Runnable work) {
+        stopping = true;
+        try {
+            jvm().background().run(null, work);
+        } finally {
+            stopping = false;
+        }
+    }
+
+    @Override
+    public boolean isStopping() {
+        return stopping;
+    }
+
+    private void stopActors(NodeSlot slot) {
+        for (Adopted created : adopted.values()) {
+            if (created.creator == slot) {
+                created.actor.stop();
+            }
+        }
+        if (slot.top != null) {
+            slot.top.cell().self().stop();
+        }
+    }
+
+    /** Stops all actors of the node that a top-level actor belongs to. Returns false if there is no such node. */
+    boolean stopNodeOf(ActorRef topLevel) {
+        NodeSlot slot = owner(topLevel.path().toStringWithoutAddress());
+        if (slot != null) {
+            stopActors(slot);
+        }
+        return slot != null;
+    }
+
+    /** Records that the execution leaves state in the system, such as an extension. */
+    void touched() {
+        touched |= system() != null;
+    }
+
+    /** Forgets the last execution. Returns false if the actor system has kept state and cannot be reused. */
+    boolean reset() {
+        whileStopping(asks::abandon);
+        slots.forEach(NodeSlot::reset);
+        adopted.clear();
+        database.reset();
+        return !touched && !system().guardian().underlying().getChildren().iterator().hasNext();
+    }
+}

@@ -1,0 +1,156 @@
+package dev.heddle.akka.shared;
+
+import akka.actor.Actor;
+import akka.actor.ActorPath;
+import akka.actor.ActorSystem;
+import akka.actor.ActorSystemImpl;
+import akka.dispatch.Envelope;
+import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorClient;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.actor.AkkaMessage;
+import dev.heddle.akka.actor.ClientRef;
+import dev.heddle.akka.actor.DroppedMessages;
+import dev.heddle.akka.actor.Receiver;
+import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.akka.persistence.PersistentActors;
+import dev.heddle.api.internal.Hooks;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.StaticState;
+import dev.heddle.system.scenario.DefinedScenario;
+import dev.heddle.system.scenario.ScenarioSystem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The nodes of a scenario, in one actor system. Executions reuse that system if they leave nothing in it. */
+public final class SharedSystem extends ScenarioSystem {
+    private static final String NAME = "heddle";
+
+    private final Config config;
+    private final ClassLoader loader;
+    private final Map<String, ActorPath> clients = new HashMap<>();
+    private final List<ActorNode> nodes = new ArrayList<>();
+    private SharedHost host;
+    /** The static state of the current execution. */
+    private StaticState statics;
+    private Runnable resetCounters;
+
+    public SharedSystem(DefinedScenario scenario, Config config, World world) {
+        super(scenario, world);
+        this.config = config;
+        loader = scenario.loader();
+        open();
+        renewStatics();
+    }
+
+    private void open() {
+        host = new SharedHost(jvm, definition, world.nodes(), services);
+        clients.clear();
+        nodes.clear();
+        jvm.reset(newStatics(() -> 0, false));
+        jvm.observe(() -> {
+            host.started(newSystem());
+            jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
+            ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, new HashMap<>());
+            world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
+            resetCounters = jvm.background().call(null, () -> ActorHost.counters().snapshot());
+            return null;
+        });
+    }
+
+    private ActorSystemImpl newSystem() {
+        String what = "the start of the actor system";
+        try {
+            return (ActorSystemImpl) jvm.background().call(null,
+                    () -> Hooks.call(what, () -> PersistentActors.prepare(ActorSystem.create(NAME, config, loader))));
+        } catch (PowerLoss refused) {
+            throw new UncontrolledException(world.uncontrolled());
+        }
+    }
+
+    private void renewStatics() {
+        statics = newStatics(world::seed, true);
+        jvm.reset(statics);
+        resetCounters.run();
+    }
+
+    @Override
+    protected void startNode(Node node) {
+        nodes.get(node.index()).start(jvm.start(node, statics));
+    }
+
+    @Override
+    protected void stopNode(Node node) {
+        host.crashed(host.slot(node));
+    }
+
+    @Override
+    protected Message message(Endpoint client, Node node, String text, int operation) {
+        ActorSystemImpl system = host.system();
+        ActorPath path = clients.computeIfAbsent(
+                client.name(), name -> system.provider().rootPath().child(ClientRef.PARENT).child(name));
+        ClientRef ref = new ClientRef(host, system.provider(), path, client, operation);
+        Envelope envelope = Envelope.apply(contents(text, new ActorClient(ref)), ref, system);
+        return new AkkaMessage.ClientCommand(client, receiver(node, text), envelope, host.texts(), text);
+    }
+
+    private Receiver receiver(Node node, String text) {
+        String path = receiver(text);
+        return path.isEmpty()
+                ? host.slot(node)
+                : host.slot(node).receiver(world.port().endpoint(node, node.name() + "/" + path), path);
+    }
+
+    @Override
+    public NodeView view(Node node) {
+        return nodes.get(node.index()).view();
+    }
+
+    @Override
+    public boolean isInHandler(Node node, Object state) {
+        return host.slot(node).top != null && host.slot(node).top.isInHandler();
+    }
+
+    @Override
+    public long revision(Node node) {
+        Actor actor = nodes.get(node.index()).actor();
+        return actor == null ? -1 : PersistentActors.revision(actor, TypedActors.behavior(actor));
+    }
+
+    @Override
+    public String text(Object value) {
+        return host.texts().normalise(ObjectText.of(value));
+    }
+
+    @Override
+    public boolean terminated(Node node) {
+        ActorIdentity top = host.slot(node).top;
+        return top == null || top.cell().isTerminated();
+    }
+
+    @Override
+    public void reset() {
+        services.reset();
+        if (!host.reset()) {
+            open();
+        }
+        renewStatics();
+    }
+
+    /** The actor system has no thread and no other resource, so it is simply left behind. */
+    @Override
+    public void close() {
+        services.reset();
+        jvm.reset(statics);
+    }
+}

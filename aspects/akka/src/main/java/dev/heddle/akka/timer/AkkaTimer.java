@@ -1,0 +1,80 @@
+package dev.heddle.akka.timer;
+
+import akka.actor.Cancellable;
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.akka.actor.ControlledDispatcher;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.jvm.Pool;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.function.BooleanSupplier;
+import scala.concurrent.ExecutionContext;
+
+/** An armed timer of a node. */
+final class AkkaTimer extends Timer implements Cancellable {
+    private final Plan plan;
+    /** Called before the timer's job runs. */
+    private final Runnable expires;
+    /** The pool that runs the job, or null if another executor does. */
+    private final Pool pool;
+    private boolean cancelled;
+
+    /**
+     * The work of a timer.
+     *
+     * @param executor the executor that the job was scheduled on
+     * @param open returns false once the scheduler has been shut down
+     */
+    record Plan(SimulatedProcess process, TimerJob job, ExecutionContext executor, BooleanSupplier open) {}
+
+    AkkaTimer(Plan plan, Endpoint owner, long deadlineNanos, Runnable expires) {
+        super(owner, deadlineNanos);
+        this.plan = plan;
+        this.expires = expires;
+        pool = plan.executor instanceof ControlledDispatcher own ? own.threads().pool(plan.process) : null;
+    }
+
+    /**
+     * Returns false if the job goes to a pool with several threads. Akka submits the jobs of one tick in order, but
+     * such a pool may run them in any order.
+     */
+    @Override
+    protected boolean isExact() {
+        return pool == null || pool.kind().size() == 1;
+    }
+
+    @Override
+    protected void perform() {
+        if (!plan.open.getAsBoolean()) {
+            return;
+        }
+        expires.run();
+        if (pool != null && pool.hasFreeThread()) {
+            pool.runNow(owner(), () -> Activity.passOn(this, plan.job));
+        } else {
+            plan.process.run(owner(), () -> Activity.passOn(this, () -> plan.executor.execute(plan.job)));
+        }
+    }
+
+    @Override
+    public boolean outlivesCancelling() {
+        return plan.job.outlivesCancelling();
+    }
+
+    @Override
+    protected String describe() {
+        return plan.job.text();
+    }
+
+    @Override
+    public boolean cancel() {
+        boolean done = plan.process.jvm().port().cancel(this);
+        cancelled |= done;
+        return done;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return cancelled;
+    }
+}

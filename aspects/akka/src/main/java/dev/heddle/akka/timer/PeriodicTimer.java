@@ -1,0 +1,42 @@
+package dev.heddle.akka.timer;
+
+import akka.actor.Cancellable;
+import dev.heddle.harness.delivery.Endpoint;
+import java.util.function.LongUnaryOperator;
+
+/** A periodic timer, which arms a new {@link AkkaTimer} for each firing. */
+final class PeriodicTimer implements Cancellable {
+    private final AkkaTimer.Plan plan;
+    private final LongUnaryOperator nextDeadline;
+    private AkkaTimer next;
+    private boolean cancelled;
+
+    /** @param nextDeadline returns the time of the next firing, given the number of firings so far */
+    PeriodicTimer(AkkaTimer.Plan plan, LongUnaryOperator nextDeadline) {
+        this.plan = plan;
+        this.nextDeadline = nextDeadline;
+    }
+
+    /** Arms the timer for one firing. */
+    void arm(Endpoint owner, long firings) {
+        next = new AkkaTimer(plan, owner, nextDeadline.applyAsLong(firings), () -> {
+            if (!cancelled && !plan.job().isReceiverTerminated()) {
+                arm(owner, firings + 1);
+            }
+        });
+        plan.process().jvm().port().arm(next);
+    }
+
+    @Override
+    public boolean cancel() {
+        boolean first = !cancelled;
+        cancelled = true;
+        next.cancel();
+        return first;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return cancelled;
+    }
+}

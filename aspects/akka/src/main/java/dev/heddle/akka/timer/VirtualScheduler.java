@@ -1,0 +1,248 @@
+package dev.heddle.akka.timer;
+
+import akka.actor.ActorRef;
+import akka.actor.Cancellable;
+import akka.actor.Scheduler;
+import com.typesafe.config.Config;
+import dev.heddle.akka.actor.Activity;
+import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedThread;
+import java.io.Closeable;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import scala.Function0;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.duration.FiniteDuration;
+import scala.runtime.BoxedUnit;
+
+/**
+ * The scheduler of an actor system under test. It has no thread: a node's timers become events of the engine.
+ *
+ * <p>Default methods that would wrap a message or a function are overridden, so that timers are named after their
+ * contents.
+ */
+public final class VirtualScheduler implements Scheduler, Closeable {
+    private final ActorHost host;
+    private final Port port;
+    private final long tickNanos;
+    /** The time from which ticks are counted. */
+    private final long startNanos;
+    private boolean closed;
+    private final BooleanSupplier isOpen = () -> !closed;
+
+    private VirtualScheduler(ActorHost host, long tickNanos) {
+        this.host = host;
+        this.tickNanos = tickNanos;
+        port = host.jvm().port();
+        // A shared actor system is reused by many executions, so its ticks count from the start of each execution.
+        startNanos = SimulatedThread.currentOwner() == null ? World.EPOCH_NANOS : port.nowNanos();
+    }
+
+    /**
+     * Returns the scheduler for a new actor system, or null if the system is not under test or configures a custom
+     * scheduler.
+     */
+    public static Scheduler of(Config config) {
+        Config settings = config.getConfig("akka").getConfig("scheduler");
+        return ActorHost.current() == null || !settings.getString("implementation").endsWith("RevolverScheduler")
+                ? null
+                : new VirtualScheduler(ActorHost.current(), settings.getDuration("tick-duration").toNanos());
+    }
+
+    /** Sets the key that becomes the name of the next timer. */
+    public static void nextKey(Object key) {
+        if (ActorHost.current() != null) {
+            Activity.current().timerKey(ActorHost.current().texts().state(key));
+        }
+    }
+
+    private Cancellable once(long delayNanos, TimerJob job, ExecutionContext executor) {
+        AkkaTimer.Plan plan = plan(job, executor);
+        if (plan == null) {
+            return Cancellable.alreadyCancelled();
+        }
+        AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), () -> {});
+        port.arm(timer);
+        return timer;
+    }
+
+    /** @param fixedRate true to count periods from the first deadline, false to count each from the last firing */
+    private Cancellable repeat(
+            long delayNanos, long periodNanos, boolean fixedRate, TimerJob job, ExecutionContext executor) {
+        if (periodNanos <= 0) {
+            throw new IllegalArgumentException("the period of a timer must be positive, was " + periodNanos + " ns");
+        }
+        AkkaTimer.Plan plan = plan(job, executor);
+        if (plan == null) {
+            return Cancellable.alreadyCancelled();
+        }
+        long first = deadline(delayNanos);
+        long due = port.nowNanos() + Math.max(0, delayNanos);
+        PeriodicTimer timer = new PeriodicTimer(plan, firings -> firings == 0 ? first
+                : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(periodNanos));
+        timer.arm(SimulatedThread.currentOwner(), 0);
+        return timer;
+    }
+
+    /** Returns the plan for a timer, or null if the timer belongs to no node. Such a timer never fires. */
+    private AkkaTimer.Plan plan(TimerJob job, ExecutionContext executor) {
+        if (closed) {
+            throw new IllegalStateException("the scheduler was shut down");
+        }
+        Endpoint owner = SimulatedThread.currentOwner();
+        return owner == null ? null : new AkkaTimer.Plan(host.process(owner.node()), job, executor, isOpen);
+    }
+
+    /** Rounds a delay up to whole ticks, as Akka does. */
+    private long deadline(long nanos) {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos);
+        if (nanos / tickNanos > Integer.MAX_VALUE) {
+            long mostSeconds = TimeUnit.NANOSECONDS.toSeconds(tickNanos * Integer.MAX_VALUE);
+            throw new IllegalArgumentException("Task scheduled with [" + seconds + "] seconds delay, which is too far"
+                    + " in future, maximum delay is [" + (mostSeconds - 1) + "] seconds");
+        }
+        return nanos <= 0 ? port.nowNanos() : tickAfter(port.nowNanos() + wholeTicks(nanos));
+    }
+
+    private long tickAfter(long nanos) {
+        return startNanos + wholeTicks(nanos - startNanos);
+    }
+
+    /** Rounds up to whole ticks, except in asynchronous timing, in which a timer may fire at any time. */
+    private long wholeTicks(long nanos) {
+        return port.isTimeSimulated() ? (nanos + tickNanos - 1) / tickNanos * tickNanos : nanos;
+    }
+
+    private TimerJob send(ActorRef receiver, Object message, ActorRef sender) {
+        return new TimerJob.Send(receiver, message, sender, host.texts());
+    }
+
+    private TimerJob run(Runnable body) {
+        Object content = Texts.content(body);
+        boolean isMessage = !(content instanceof Runnable || content instanceof Function0);
+        return run(body, content.getClass(), isMessage ? host.texts().timerName(content) : null);
+    }
+
+    private TimerJob run(Function0<BoxedUnit> body) {
+        return run(body::apply, body.getClass(), null);
+    }
+
+    /** @param message the snapshot of the message that the body sends, or null */
+    private TimerJob run(Runnable body, Class<?> type, Object message) {
+        Object key = Activity.current() == null ? null : Activity.current().timerKey(null);
+        Object name = key == null ? message : key;
+        return name == null
+                ? new TimerJob.Run(body, () -> host.texts().timer(type), !Texts.endsAsk(type))
+                : new TimerJob.Run(body, () -> host.texts().text(name), false);
+    }
+
+    @Override
+    public Cancellable scheduleOnce(FiniteDuration delay, Runnable body, ExecutionContext executor) {
+        if (body instanceof Scheduler.TaskRunOnClose) {
+            // Skip this task: it stops a dispatcher's threads, but simulated threads end with their process.
+            return Cancellable.alreadyCancelled();
+        }
+        return once(delay.toNanos(), run(body), executor);
+    }
+
+    @Override
+    public Cancellable scheduleOnce(Duration delay, Runnable body, ExecutionContext executor) {
+        return once(delay.toNanos(), run(body), executor);
+    }
+
+    @Override
+    public Cancellable scheduleOnce(FiniteDuration delay, Function0<BoxedUnit> body, ExecutionContext executor) {
+        return once(delay.toNanos(), run(body), executor);
+    }
+
+    @Override
+    public Cancellable scheduleOnce(
+            FiniteDuration delay, ActorRef receiver, Object message, ExecutionContext executor, ActorRef sender) {
+        return once(delay.toNanos(), send(receiver, message, sender), executor);
+    }
+
+    @Override
+    public Cancellable scheduleOnce(
+            Duration delay, ActorRef receiver, Object message, ExecutionContext executor, ActorRef sender) {
+        return once(delay.toNanos(), send(receiver, message, sender), executor);
+    }
+
+    @Override
+    public Cancellable scheduleWithFixedDelay(
+            FiniteDuration initial, FiniteDuration delay, Runnable body, ExecutionContext executor) {
+        return repeat(initial.toNanos(), delay.toNanos(), false, run(body), executor);
+    }
+
+    @Override
+    public Cancellable scheduleWithFixedDelay(
+            FiniteDuration initial, FiniteDuration delay, ActorRef receiver, Object message,
+            ExecutionContext executor, ActorRef sender) {
+        return repeat(initial.toNanos(), delay.toNanos(), false, send(receiver, message, sender), executor);
+    }
+
+    @Override
+    public Cancellable scheduleWithFixedDelay(
+            Duration initial, Duration delay, ActorRef receiver, Object message,
+            ExecutionContext executor, ActorRef sender) {
+        return repeat(initial.toNanos(), delay.toNanos(), false, send(receiver, message, sender), executor);
+    }
+
+    @Override
+    public Cancellable scheduleAtFixedRate(
+            FiniteDuration initial, FiniteDuration interval, ActorRef receiver, Object message,
+            ExecutionContext executor, ActorRef sender) {
+        return repeat(initial.toNanos(), interval.toNanos(), true, send(receiver, message, sender), executor);
+    }
+
+    @Override
+    public Cancellable scheduleAtFixedRate(
+            Duration initial, Duration interval, ActorRef receiver, Object message,
+            ExecutionContext executor, ActorRef sender) {
+        return repeat(initial.toNanos(), interval.toNanos(), true, send(receiver, message, sender), executor);
+    }
+
+    @Override
+    @Deprecated
+    public Cancellable schedule(
+            FiniteDuration initial, FiniteDuration interval, Runnable body, ExecutionContext executor) {
+        return repeat(initial.toNanos(), interval.toNanos(), true, run(body), executor);
+    }
+
+    @Override
+    @Deprecated
+    public Cancellable schedule(
+            FiniteDuration initial, FiniteDuration interval, Function0<BoxedUnit> body, ExecutionContext executor) {
+        return repeat(initial.toNanos(), interval.toNanos(), true, run(body), executor);
+    }
+
+    @Override
+    @Deprecated
+    public Cancellable schedule(
+            FiniteDuration initial, FiniteDuration interval, ActorRef receiver, Object message,
+            ExecutionContext executor, ActorRef sender) {
+        return repeat(initial.toNanos(), interval.toNanos(), true, send(receiver, message, sender), executor);
+    }
+
+    @Override
+    @Deprecated
+    public Cancellable schedule(
+            Duration initial, Duration interval, ActorRef receiver, Object message,
+            ExecutionContext executor, ActorRef sender) {
+        return repeat(initial.toNanos(), interval.toNanos(), true, send(receiver, message, sender), executor);
+    }
+
+    @Override
+    public double maxFrequency() {
+        return (double) TimeUnit.SECONDS.toNanos(1) / tickNanos;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,14 @@
+package dev.heddle.api.akka;
+
+import java.io.Serializable;
+
+/**
+ * Creates the actor of a node. Serializable, so that Heddle can look up the actor's class before it creates one.
+ *
+ * @param <A> a subclass of {@code Actor}, the {@code Behavior} of a typed actor, or {@code Props}
+ */
+@FunctionalInterface
+public interface ActorFactory<A> extends Serializable {
+    /** Returns a new actor for a start of the node. */
+    A create(NodeContext node) throws Exception;
+}

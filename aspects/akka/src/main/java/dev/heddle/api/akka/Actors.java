@@ -1,0 +1,116 @@
+package dev.heddle.api.akka;
+
+import akka.actor.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
+import dev.heddle.akka.cluster.ClusterView;
+import dev.heddle.akka.cluster.MajoritySurvives;
+import dev.heddle.akka.cluster.Reunited;
+import dev.heddle.akka.process.Routes;
+import dev.heddle.akka.process.ScenarioSettings;
+import dev.heddle.api.Client;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
+import dev.heddle.api.internal.DefinedProperty;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.ReadStates;
+import dev.heddle.api.internal.http.HttpEndpoint;
+import dev.heddle.api.service.HttpService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Nodes, clusters, references and properties of Akka. Import its members statically. All times are virtual. */
+public final class Actors {
+
+    private Actors() {}
+
+    /**
+     * Describes a node that is an actor, for {@link Scenario#of}. All such nodes share one actor system.
+     *
+     * @param name the name in schedules and reports
+     * @param actor creates the node's actor at each start of the node: a new {@code Actor}, the {@code Behavior} of a
+     *     typed actor, or {@code Props}
+     */
+    @SuppressWarnings("unchecked")
+    public static <A> ActorSpec<A, A> node(String name, ActorFactory<A> actor) {
+        return new ActorSpec<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(actor, "actor"), List.of(),
+                Object.class, live -> (A) live);
+    }
+
+    /**
+     * Creates a scenario of a cluster, whose nodes {@code n1}, {@code n2} and so on are processes. Heddle creates the
+     * actor system of each.
+     *
+     * @param application starts the application's actors. Clients' commands go to the actor that it returns.
+     */
+    public static Scenario cluster(int size, Function<ActorSystem<Void>, ?> application) {
+        Scenario scenario = Scenario.processes(size, () -> {});
+        Definition definition = Definition.of(scenario);
+        String[] name = new String[1];
+        definition.launcher = () -> {
+            name[0] = name[0] == null ? ScenarioSettings.systemName(definition) : name[0];
+            return application.apply(Adapter.toTyped(akka.actor.ActorSystem.create(name[0])));
+        };
+        return scenario;
+    }
+
+    /** Returns the address of a client. Classic actors find it in {@code getSender()}, too. */
+    public static ActorRef ref(Client client) {
+        return client.address(ActorRef.class);
+    }
+
+    /** Returns the address of a client, for messages to typed actors. */
+    public static <M> akka.actor.typed.ActorRef<M> typedRef(Client client) {
+        return Adapter.toTyped(ref(client));
+    }
+
+    /**
+     * Returns a service that answers with a route of Akka HTTP, which runs in the actor system of the calling node.
+     * Needs processes.
+     *
+     * @param route creates an {@code akka.http.javadsl.server.Route} for each execution
+     * @throws IllegalArgumentException unless the URL is like {@code http://payments:8080}
+     */
+    public static HttpService<?> routeService(String url, Supplier<?> route) {
+        return new HttpEndpoint<>(url, route, (own, request) -> Routes.respond(own, url, request));
+    }
+
+    /**
+     * Returns the property {@code reunited}: every node of a cluster is up again, and reaches all others. Needs
+     * processes.
+     *
+     * @param within the time that this may take once all faults have ended
+     * @throws IllegalArgumentException if the time is negative or exceeds 24 days
+     */
+    public static Property reunites(Duration within) {
+        return DefinedProperty.within(within, scenario -> Reunited.invariant());
+    }
+
+    /** Returns the property {@code majority-survives}, which the strategy keep-majority promises. Needs processes. */
+    public static Property majoritySurvives() {
+        return DefinedProperty.of(new MajoritySurvives("majority-survives"));
+    }
+
+    /**
+     * Returns the entities of cluster sharding that run on any node, each as its type and id: {@code Cart/17}. Needs
+     * processes.
+     */
+    public static List<String> entities(States states) {
+        ReadStates reading = (ReadStates) states;
+        return reading.read("entities", reading.processes().values().stream()
+                .flatMap(view -> ((ClusterView) view).entities().stream()).sorted().toList());
+    }
+
+    /** Returns true if all running nodes of a cluster have the same distributed data. Needs processes. */
+    public static boolean dataConverges(States states) {
+        ReadStates reading = (ReadStates) states;
+        return reading.processes().entrySet().stream()
+                .map(node -> reading.read("data on " + node.getKey(),
+                        ((ClusterView) node.getValue()).distributedData()))
+                .distinct().count() <= 1;
+    }
+}

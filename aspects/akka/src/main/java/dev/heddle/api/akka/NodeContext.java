@@ -1,0 +1,53 @@
+package dev.heddle.api.akka;
+
+import akka.actor.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import dev.heddle.api.Disk;
+import dev.heddle.api.StandIn;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A node, as seen by the code that starts its actor. */
+public interface NodeContext {
+    /** Returns the name of the node. */
+    String name();
+
+    /** Returns the names of all nodes, including this one. */
+    List<String> nodes();
+
+    /**
+     * Returns the address of a node's top-level actor. It stays valid over crashes: a message reaches the incarnation
+     * that is running when the message is delivered. It equals that actor's own reference.
+     * The search ends if there is no such node.
+     */
+    ActorRef ref(String name);
+
+    /** Returns the addresses of all other nodes by name, in the order of the nodes. */
+    default Map<String, ActorRef> peers() {
+        Map<String, ActorRef> peers = new LinkedHashMap<>();
+        nodes().stream().filter(other -> !other.equals(name())).forEach(other -> peers.put(other, ref(other)));
+        return Collections.unmodifiableMap(peers);
+    }
+
+    /** Returns the address of a node's typed actor, see {@link #ref}. */
+    default <M> akka.actor.typed.ActorRef<M> typedRef(String name) {
+        return Adapter.toTyped(ref(name));
+    }
+
+    /** Returns {@link StandIn#client}, and adds the stand-in to the scenario. */
+    <T> T use(StandIn<T> service);
+
+    /** Returns the node's disk, whose synced records survive crashes. */
+    Disk disk();
+
+    /** Returns the number of starts of this node, including the current one. */
+    int incarnation();
+
+    /**
+     * Returns a number that is the same on all nodes during an execution and follows from its schedule's seed.
+     * Scenarios use it to vary settings between executions.
+     */
+    long executionSeed();
+}

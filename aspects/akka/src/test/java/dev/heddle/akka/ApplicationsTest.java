@@ -1,0 +1,147 @@
+package dev.heddle.akka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.run.ExecutionRecorder;
+import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleException;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.loading.TargetClassPath;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whole applications run with their own files, settings and sockets. Each row is a schedule, and what it prints. */
+class ApplicationsTest {
+
+    private static final String ALL =
+            "(akka-|scala-|config-|reactive-streams|ssl-config|agrona|asn-one|lmdbjava|parboiled).*";
+
+    private static final TargetClassPath ACTORS_ONLY = open("(akka-actor_|scala-|config-).*");
+    private static final TargetClassPath MODULES = open(ALL);
+
+    private static TargetClassPath open(String jars) {
+        return TargetClassPath.open(Rig.classPath(jars), ApplicationsTest.class.getClassLoader());
+    }
+
+    @AfterAll
+    static void close() {
+        ACTORS_ONLY.close();
+        MODULES.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            settings | | a 1 east n1; b 2 none n2
+            sockets | | end; got 1 in second 5; got 2 in second 7; got 3 in second 9
+            sockets | 6s cut n2 -> n1; 8s heal all | end; got 1 in second 5; got 2 in second 8; got 3 in second 9
+            sockets | 6s cut n2 -> n1; 20s heal all | Connection reset; got 1 in second 5
+            sockets | 6s crash n2 | Connection reset; got 1 in second 5
+            paths | 2s command c1 -> n1 /user/second go | second got it
+            standIn | | 1; 2
+            standIn | 1s fail-call n1 #1 | 2; lost
+            folders | | deleted false; moved true
+            unread | | available true; write failed
+            https | | ConnectException
+            outlives | | started; started
+            jdkClient | | 1.08
+            thread | | daemon false
+            unreachable | | ConnectException
+            database | | ConnectException; rejected: n1 connected to localhost:5432
+            host | | UnknownHostException; rejected: n1 looked up the host db.example.com
+            """)
+    void applicationWithoutModules(String caseName, String events, String expected) throws ScheduleException {
+        assertEquals(expected, run(ACTORS_ONLY, "Applications", Map.of("case", caseName), events));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            late | | got 2 in second 5
+            late | 4s cut n2 -> n1; 8s heal all | got 2 in second 8
+            late | 4s cut n2 -> n1; 18s heal all | ''
+            late | 4s cut n2 -> n1; 6s reset n2 -> n1; 8s heal all | ''
+            large | | threw akka.remote.OversizedPayloadException
+            nowhere | | rejected: n2 sent a message to akka://app@127.0.0.1:7009
+            http | 3s command c1 -> n1 GET / [User: ann] | answer [status=200, body="hello ann"]
+            service | | /eur 5
+            service | 1s fail-call n1 #2 | failed
+            route | | routed 5
+            webSocket | | echo
+            """)
+    void applicationWithModules(String caseName, String events, String expected) throws ScheduleException {
+        assertEquals(expected, run(MODULES, "Networked", Map.of("case", caseName), events));
+    }
+
+    @Test
+    void arteryAlsoDeliversAfterAShortPartition() throws ScheduleException {
+        assertEquals("got 2 in second 8",
+                run(MODULES, "Networked", Map.of("case", "late", "remoting", "real"), "4s cut n2 -> n1; 8s heal all"));
+    }
+
+    @Test
+    void filesSurviveACrashAndLeaveTheProjectAlone() throws ScheduleException {
+        assertEquals("first start; first start; found pid of n2; listed false, deleted false; "
+                + "listed true, deleted true; listed true, deleted true",
+                run(ACTORS_ONLY, "Applications", Map.of("case", "files"), "2s crash n2; 3s recover n2"));
+        assertTrue(Files.exists(Path.of("pom.xml")));
+        assertFalse(Files.exists(Path.of("target", "application.pid")));
+    }
+
+    @Test
+    void queriesReadTheSimulatedJournal() throws ScheduleException {
+        assertEquals("id [a2]; ids [Cart|a, Cart|b]; rejected: n1 sent the simulated read journal a request that it"
+                + " does not know: events by tag from a TimestampOffset; slices [b1, a2]; tag [b1, a2]",
+                run(MODULES, "Networked", Map.of("case", "queries"), null));
+    }
+
+    /**
+     * Replays events twice, and returns the sorted lines that were printed, with answers, exceptions and rejections.
+     *
+     * @param events the lines of a schedule without their first word, separated by semicolons; null for none
+     */
+    private static String run(TargetClassPath classPath, String scenario, Map<String, String> options, String events)
+            throws ScheduleException {
+        Target target = Rig.target(classPath, scenario, 2, NetworkKind.FIFO, options);
+        String lines = ("; " + (events == null ? "" : events + "; ") + "40s end").replace("; ", "\nat ");
+        Schedule schedule = ScheduleFormat.parse("heddle-schedule 2\ntarget: test\nnodes: " + target.nodes().size()
+                + "\nnetwork: fifo\nseed: 1\ntiming: simulated\n" + lines + "\n", "test", Faults.VOCABULARY);
+        try (Replayer replayer = new Replayer(target, List.of(), schedule.header())) {
+            String first = observe(replayer, schedule);
+            assertEquals(first, observe(replayer, schedule));
+            return first;
+        }
+    }
+
+    private static String observe(Replayer replayer, Schedule schedule) {
+        List<String> seen = new ArrayList<>();
+        ExecutionRecorder recorder = new ExecutionRecorder();
+        if (replayer.strict(schedule, recorder).outcome() instanceof Outcome.Rejected rejected) {
+            seen.add("rejected: " + rejected.uncontrolled().what().split(", | \\(at ")[0]);
+        }
+        for (StepRecord step : recorder.record().steps()) {
+            step.output().log().stream().filter(line -> line.level().equals("OUT")).map(LogLine::text)
+                    .forEach(seen::add);
+            step.output().answers().forEach(response -> seen.add(response.text().replaceFirst(".*Answer", "answer ")));
+            if (step.output().uncaught() != null) {
+                seen.add("threw " + step.output().uncaught().exception().split(":")[0]);
+            }
+        }
+        return seen.stream().sorted().collect(Collectors.joining("; "));
+    }
+}

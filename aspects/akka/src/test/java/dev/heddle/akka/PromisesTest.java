@@ -1,0 +1,109 @@
+package dev.heddle.akka;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.loading.TargetClassPath;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each ready-made property finds a system that obviously breaks it, and is silent for a correct one. */
+@Tag("long")
+class PromisesTest {
+    private static final TargetClassPath CLASSES = TargetClassPath.open(
+            Rig.classPath("(akka-|scala-|config-|reactive-streams|ssl-config|agrona|asn-one|lmdbjava).*"),
+            PromisesTest.class.getClassLoader());
+
+    @AfterAll
+    static void close() {
+        CLASSES.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            staysAvailable       | answers           | silent
+            staysAvailable       | is sold out       | silent
+            staysAvailable       | is mute           | available
+            staysAvailable       | fails             | available
+            staysAvailable       | fails with status | available
+            answersAgain         | answers           | silent
+            answersAgain         | is mute           | no-progress
+            answersAgain         | fails             | no-progress
+            answersEachCommand   | answers           | silent
+            answersEachCommand   | is mute           | no-progress
+            answersEachCommand   | fails             | never checked: [no-progress]
+            both                 | answers only get  | no-progress
+            linearizable         | answers           | linearizability
+            linearizable         | fails             | linearizability
+            linearizable         | is mute           | never checked: [linearizability]
+            commandsSurvive      | answers           | acknowledged-commands-survive
+            commandsSurvive      | fails             | never checked: [acknowledged-commands-survive]
+            noDeadLetters        | loses             | no-dead-letters
+            noDeadLetters        | answers           | silent
+            noUnhandledMessages  | does not handle   | no-unhandled-messages
+            answersAreDurable    | careless          | answers-are-durable
+            answersAreDurable    | answers           | never checked: [answers-are-durable]
+            stateSurvivesRestart | answers           | never checked: [state-survives-restart]
+            """)
+    void actorsAndProcessesGetTheSameVerdict(String property, String system, String expected) {
+        // A search ends at its first find, and a crash within a write is rare in a long execution.
+        int executions = expected.equals("silent") || expected.startsWith("never") ? 40 : 1000;
+        assertEquals(expected, verdict(property, system, "actors", executions));
+        assertEquals(expected, verdict(property, system, "processes", executions));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stateSurvivesRestart    | careless         | 100 | state-survives-restart
+            available and durable   | in memory        | 999 | acknowledged-commands-survive
+            staysAvailable          | http 503         |   5 | available
+            staysAvailable          | http 404         |   5 | silent
+            staysAvailable with 503 | http 503         |   5 | silent
+            staysAvailable with 503 | http 404         |   5 | available
+            answersAgain            | http 503         |   5 | no-progress
+            staysAvailable          | never joins      |   1 | never checked: [available]
+            reunites                | never joins      |   1 | reunited
+            reunites                | two data centers |   1 | silent
+            none                    | two data centers |   1 | silent
+            none                    | two clusters     |   1 | one-singleton
+            none                    | probes ports     |   1 | silent
+            none                    | durable state    |  10 | silent
+            """)
+    void specialSystemsGetTheirVerdicts(String property, String system, int executions, String expected) {
+        assertEquals(expected, verdict(property, system, "actors", executions));
+    }
+
+    private static String verdict(String property, String system, String kind, int executions) {
+        Target target = Rig.target(CLASSES, "Promises", 1, NetworkKind.FIFO,
+                Map.of("property", property, "system", system, "kind", kind));
+        RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)
+                .withLimits(target.preferences().limits());
+        FuzzSettings settings = new FuzzSettings(target.workload(), 1, -1, target.faults(), Map.of());
+        try (Coordinator coordinator = new Coordinator(target, target.invariants(), options)) {
+            for (int i = 0; i < executions; i++) {
+                Outcome outcome = new NumberedExecution(1, i)
+                        .run(coordinator, Strategies.all().get(0), settings, StepListener.NONE);
+                if (!(outcome instanceof Outcome.Passed)) {
+                    return outcome instanceof Outcome.Violated found ? found.violation().invariant() : "" + outcome;
+                }
+            }
+            List<String> unchecked = target.invariants().stream().filter(invariant -> !invariant.builtIn())
+                    .map(Invariant::id).filter(coordinator.unjudged()::containsKey).toList();
+            return unchecked.isEmpty() ? "silent" : "never checked: " + unchecked;
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package dev.heddle.loading;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TargetClassesTest {
+
+    private static final String QUEUE = "package app; public class Queue extends %s {}";
+    private static final String BUSY = "package app; public class Busy { public static void sleep(long millis) {} }";
+    private static final String WORKER = "package lib;"
+            + " public class Worker implements java.util.concurrent.Callable<Object> {"
+            + " public Object call() throws Exception { app.Queue.sleep(1); return null; } }";
+
+    @TempDir
+    Path folder;
+
+    private TargetClassPath open(List<Path> classPath) {
+        return TargetClassPath.open(classPath, getClass().getClassLoader(), folder.resolve("cache"));
+    }
+
+    private Map<String, Long> archives() throws IOException {
+        Map<String, Long> sizes = new TreeMap<>();
+        try (Stream<Path> files = Files.list(folder.resolve("cache"))) {
+            files.forEach(file -> sizes.put(file.getFileName().toString(), file.toFile().length()));
+        }
+        return sizes;
+    }
+
+    private long totalSize() throws IOException {
+        return archives().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void deliver(List<Path> classPath, String message) throws Exception {
+        try (TargetClassPath opened = open(classPath)) {
+            Callable<?> sample = (Callable<?>) opened.load("dev.heddle.sample.Delivery")
+                    .getDeclaredConstructor().newInstance();
+            assertEquals(List.of(message, "controlled"), sample.call());
+        }
+    }
+
+    /** Copies the classes of the sample, which sends a text of five letters. */
+    private void writeSample(Path classes, String message) throws IOException {
+        Path source = TestClassPath.testClasses().resolve("dev/heddle/sample");
+        Path target = Files.createDirectories(classes.resolve("dev/heddle/sample"));
+        try (Stream<Path> files = Files.list(source)) {
+            for (Path file : files.toList()) {
+                String content = Files.readString(file, StandardCharsets.ISO_8859_1).replace("hello", message);
+                Files.writeString(target.resolve(file.getFileName()), content, StandardCharsets.ISO_8859_1);
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void areWovenOnceUntilTheyChange() throws Exception {
+        Path classes = folder.resolve("classes");
+        writeSample(classes, "hello");
+        List<Path> classPath = new ArrayList<>(List.of(classes));
+        classPath.addAll(TestClassPath.newestAkka());
+
+        deliver(classPath, "hello");
+        assertEquals(2, archives().size());
+        long size = totalSize();
+        deliver(classPath, "hello");
+        assertEquals(2, archives().size());
+        writeSample(classes, "holla");
+        compile(classes, Map.of("Busy", BUSY));
+        deliver(classPath, "holla");
+        assertEquals(3, archives().size());
+
+        // Akka's threads may load a few classes in one run and not in another.
+        assertTrue(totalSize() < size * 1.1, "Akka was woven again: " + size + " bytes, now " + archives());
+    }
+
+    @Test
+    void areWovenAgainIfTheAspectsChange() throws IOException {
+        for (String version : List.of("older", "newer")) {
+            Path adapter = folder.resolve(version);
+            writeSample(adapter, version);
+            try (ClassPath akka = ClassPath.open(TestClassPath.newestAkka())) {
+                Aspects aspects = new Aspects(List.of(), List.of(adapter), new JoinPoints(List.of()));
+                new TargetClasses(akka, aspects, name -> null, new Scopes(akka, Library.AKKA), folder.resolve("cache"))
+                        .find("scala.Option");
+            }
+        }
+        assertEquals(2, archives().size());
+    }
+
+    /** Uses a library call that sleeps or not, depending on a supertype in the application's folder. */
+    @Test
+    void dependOnSupertypesElsewhereOnTheClassPath() throws Exception {
+        Path classes = folder.resolve("classes");
+        Path jar = folder.resolve("lib.jar");
+        compile(classes, Map.of("Busy", BUSY, "Queue", QUEUE.formatted("Busy"), "Worker", WORKER));
+        try (OutputStream out = Files.newOutputStream(jar); JarOutputStream zip = new JarOutputStream(out)) {
+            zip.putNextEntry(new JarEntry("lib/Worker.class"));
+            zip.write(Files.readAllBytes(classes.resolve("lib/Worker.class")));
+        }
+        Files.delete(classes.resolve("lib/Worker.class"));
+        List<Path> classPath = new ArrayList<>(List.of(classes, jar));
+        classPath.addAll(TestClassPath.newestAkka());
+
+        Path empty = Files.createDirectories(folder.resolve("empty"));
+        assertFalse(isAdvised(classPath.stream().map(path -> path.equals(classes) ? empty : path).toList()));
+        assertFalse(isAdvised(classPath));
+        compile(classes, Map.of("Queue", QUEUE.formatted("Thread")));
+        assertTrue(isAdvised(classPath));
+        compile(classes, Map.of("Busy", BUSY, "Queue", QUEUE.formatted("Busy")));
+        assertFalse(isAdvised(classPath));
+    }
+
+    private boolean isAdvised(List<Path> classPath) {
+        ClassPath opened = ClassPath.open(classPath);
+        try {
+            Aspects aspects = Aspects.of(Library.AKKA, getClass().getClassLoader());
+            ClassArchive.Stored worker = new TargetClasses(opened, aspects, name -> {
+                byte[] own = opened.read(name + ".class");
+                return own == null ? Resources.bytes(getClass().getClassLoader(), name + ".class") : own;
+            }, new Scopes(opened, Library.AKKA), folder.resolve("cache")).find("lib.Worker");
+            String text = new String(worker.buffer(), worker.offset(), worker.length(), StandardCharsets.ISO_8859_1);
+            return text.contains("dev/heddle/jvm/WaitCalls");
+        } finally {
+            opened.close();
+        }
+    }
+
+    private void compile(Path classes, Map<String, String> sources) throws IOException {
+        List<String> arguments = new ArrayList<>(
+                List.of("-proc:none", "--release", "17", "-d", Files.createDirectories(classes).toString()));
+        for (Map.Entry<String, String> source : sources.entrySet()) {
+            Path file = Files.createDirectories(folder.resolve("src")).resolve(source.getKey() + ".java");
+            arguments.add(Files.writeString(file, source.getValue()).toString());
+        }
+        int exit = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));
+        assertEquals(0, exit);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.heddle.trial;
+
+import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.akka.Actors.node;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import akka.actor.AbstractActor;
+import dev.heddle.Heddle;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Heddle called as a library, as from any test framework. */
+class CheckTest {
+    /** Drips once after its start. */
+    private static final class Tap extends AbstractActor {
+        private int drops;
+
+        @Override
+        public void preStart() {
+            getSelf().tell("drip", getSelf());
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchEquals("drip", drip -> drops++).build();
+        }
+    }
+
+    private static Scenario full() {
+        var glass = node("glass", n -> new Glass(false, false));
+        return Scenario.of(glass)
+                .clientsSend(glass, rng -> "pour")
+                .always("holds", s -> s.of(glass).drops() <= Glass.HOLDS);
+    }
+
+    private Scenario ofAnInstance() {
+        return full();
+    }
+
+    @Test
+    void passesIfEverythingHolds() {
+        Heddle.settings().executions(20).check(CheckTest::full);
+        Heddle.settings().executions(20).check(this::ofAnInstance);
+    }
+
+    @Test
+    void throwsTheStoryAtTheCallersLine() {
+        AssertionError error = assertThrows(AssertionError.class, () -> Heddle.settings().executions(20).check(() -> {
+            var glass = node("glass", n -> new Glass(true, false));
+            return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
+        }));
+        assertTrue(error.getMessage().startsWith("spills violated by glass: glass has drops=4"), error.getMessage());
+        assertTrue(error.getMessage().contains("# spills is violated"), error.getMessage());
+        assertEquals(CheckTest.class.getName(), error.getStackTrace()[0].getClassName());
+        Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".throwsTheStoryAtTheCallersLine");
+        assertTrue(Files.exists(folder.resolve("minimized.schedule")), folder.toString());
+    }
+
+    @Test
+    void reportsAFindWhenTheTimeForMinimizingIsUp() {
+        String message = assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("1ms").check(() -> {
+            var glass = node("glass", n -> new Glass(true, false));
+            return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
+        })).getMessage();
+        assertTrue(message.startsWith("spills violated") && message.contains("(time limit reached)"), message);
+    }
+
+    @Test
+    void tellsSeveralScenariosOfAMethodApart() {
+        Heddle.settings().executions(20).check(() -> full());
+        assertThrows(AssertionError.class,
+                () -> Heddle.settings().executions(20).check(() -> full().never("runs", s -> true)));
+    }
+
+    @Test
+    void reportsAMistakeWithoutTheStackTraceOfHeddle() {
+        UsageException ofScenario = assertThrows(UsageException.class, () -> Heddle.check(() -> full().clients(0)));
+        assertEquals("clients must be positive, was 0", ofScenario.getMessage());
+        UsageException ofSettings = assertThrows(
+                UsageException.class, () -> Heddle.settings().network("upd").check(CheckTest::full));
+        for (UsageException mistake : List.of(ofScenario, ofSettings)) {
+            assertEquals(List.of(CheckTest.class.getName()), Stream.of(mistake.getStackTrace())
+                    .map(StackTraceElement::getClassName)
+                    .filter(type -> type.startsWith("dev.heddle."))
+                    .distinct().toList());
+        }
+    }
+
+    private static String refusal(ScenarioSupplier scenario) {
+        return assertThrows(UsageException.class, () -> Heddle.settings().executions(20).check(scenario)).getMessage();
+    }
+
+    @Test
+    void refusesAScenarioInWhichNothingIsChecked() {
+        assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
+                + " eventually); no actor received a message after its start; clients issued no commands",
+                refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
+        String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))
+                .check(answersEachCommand(Duration.ofSeconds(1))));
+        assertTrue(withoutCommands.startsWith(
+                "the search checked nothing: clients issued no commands; no-progress was never checked"),
+                withoutCommands);
+    }
+
+    @Test
+    void needsNoPropertiesIfActorsRun() {
+        Heddle.settings().executions(20).check(() -> Scenario.of(node("tap", n -> new Tap())));
+    }
+
+    @Test
+    void skipsAnInvariantByName() {
+        Heddle.settings().executions(20).skipInvariants("runs").check(() -> full().never("runs", s -> true));
+    }
+
+    @Test
+    void aRejectionClaimsNoHangingThread() {
+        AssertionError error =
+                assertThrows(AssertionError.class, () -> Heddle.check(() -> Scenario.of(node("tap", n -> {
+                    System.exit(1);
+                    return new Tap();
+                }))));
+
+        assertTrue(error.getMessage().startsWith("rejected: "), error.getMessage());
+        assertFalse(error.getMessage().contains("hangs"), error.getMessage());
+    }
+
+    @Test
+    void needsNoCommandsIfActorsStartByThemselves() {
+        Heddle.settings().executions(20).check(() -> {
+            var tap = node("tap", n -> new Tap());
+            return Scenario.of(tap).always("drips", s -> s.of(tap).drops <= 1);
+        });
+    }
+
+    @Test
+    void simulatesTheGivenLatencies() throws IOException {
+        assertThrows(AssertionError.class, () -> Heddle.settings().latency("1s..2s").check(
+                () -> full().never("runs", s -> true)));
+        assertTrue(Files.readString(Path.of(
+                "target/heddle", CheckTest.class.getName() + ".simulatesTheGivenLatencies", "found.schedule"))
+                .contains("timing: simulated 1000000us..2000000us"));
+    }
+
+    @Test
+    void refusesVariablesFromOutside() {
+        StringBuilder outside = new StringBuilder();
+        ScenarioSupplier uses = () -> {
+            outside.append('x');
+            return full();
+        };
+        assertEquals("the scenario's lambda captures a value: a java.lang.StringBuilder; create the value"
+                + " inside the lambda, because Heddle reloads the class",
+                assertThrows(UsageException.class, () -> Heddle.check(uses)).getMessage());
+    }
+
+    /** Libraries load their configuration through this loader, often only when a handler first uses them. */
+    @Test
+    void actorsRunWithTheApplicationsContextClassLoader() {
+        Heddle.settings().executions(2).check(() -> {
+            ClassLoader[] seen = {Tap.class.getClassLoader()};
+            return Scenario.of(node("tap", n -> {
+                seen[0] = Thread.currentThread().getContextClassLoader();
+                return new Tap();
+            })).always("own-loader", s -> seen[0] == Tap.class.getClassLoader());
+        });
+    }
+}

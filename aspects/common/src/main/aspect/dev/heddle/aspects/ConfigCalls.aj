@@ -1,0 +1,61 @@
+package dev.heddle.aspects;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigObject;
+import dev.heddle.libraries.ConfigCache;
+import dev.heddle.loading.Advises;
+import java.util.concurrent.Callable;
+
+/** Advice on the static state of Typesafe Config, and on work that each start of a process repeats. */
+public aspect ConfigCalls {
+
+    @Advises(value = "com.typesafe.config.impl.ConfigImpl", method = "systemPropertiesAsConfig")
+    Config around() : execution(Config com.typesafe.config.impl.ConfigImpl.systemPropertiesAsConfig()) {
+        return ConfigCache.systemProperties();
+    }
+
+    @Advises(value = "com.typesafe.config.impl.ConfigImpl", method = "envVariablesAsConfigObject")
+    Object around() : execution(* com.typesafe.config.impl.ConfigImpl.envVariables*AsConfigObject()) {
+        return ConfigCache.environment(thisJoinPointStaticPart.getSignature().getName().contains("Overrides"));
+    }
+
+    @Advises(value = "com.typesafe.config.impl.ConfigImpl", method = "computeCachedConfig")
+    Config around(ClassLoader loader, String name, Callable<Config> compute) :
+            execution(Config com.typesafe.config.impl.ConfigImpl.computeCachedConfig(..))
+            && args(loader, name, compute) {
+        return ConfigCache.get(loader, name, compute);
+    }
+
+    /** Each actor system checks all its settings against the defaults, although most of them are the defaults. */
+    @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "checkValidObject", optional = true)
+    void around(Object reference, Object value) :
+            execution(void com.typesafe.config.impl.SimpleConfig.checkValidObject(..)) && args(*, reference, value, *) {
+        if (reference != value) {
+            proceed(reference, value);
+        }
+    }
+
+    /** A part of a configuration that remembers its hash code. */
+    public interface Hashed {}
+
+    declare parents : com.typesafe.config.impl.SimpleConfigObject implements Hashed;
+
+    private transient int Hashed.hash;
+
+    /** Listing the settings in a part of a configuration hashes everything below that part, which never changes. */
+    @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "hashCode", optional = true)
+    int around(Hashed part) : execution(int com.typesafe.config.impl.SimpleConfigObject.hashCode()) && this(part) {
+        if (part.hash == 0) {
+            part.hash = proceed(part);
+        }
+        return part.hash;
+    }
+
+    /** Each actor system also merges its settings with the defaults, which they contain already. */
+    @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "mergedWithObject", optional = true)
+    Object around(ConfigObject own, Object fallback) :
+            execution(* com.typesafe.config.impl.SimpleConfigObject.mergedWithObject(..)) && this(own)
+            && args(fallback) {
+        return own == fallback && own.toConfig().isResolved() ? own : proceed(own, fallback);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.heddle.aspects;
+
+import dev.heddle.libraries.Slf4jLoggers;
+import dev.heddle.loading.Advises;
+
+/** Advice that adds the log of SLF4J to the record of the execution instead of printing it. */
+public aspect Slf4jCalls {
+
+    /** All loggers of SLF4J come from here. The application's own backend starts only for existing tests. */
+    @Advises(value = "org.slf4j.LoggerFactory", method = "getILoggerFactory")
+    Object around() : execution(* org.slf4j.LoggerFactory.getILoggerFactory()) {
+        return Slf4jLoggers.usesBackend()
+                ? proceed()
+                : Slf4jLoggers.factory(thisJoinPointStaticPart.getSignature().getDeclaringType());
+    }
+
+    /** SLF4J 2 also asks the backend for markers and the diagnostic context. */
+    @Advises(value = "org.slf4j.LoggerFactory", method = "getProvider",
+            ifPresent = "org.slf4j.spi.SLF4JServiceProvider")
+    Object around() : execution(* org.slf4j.LoggerFactory.getProvider()) {
+        return Slf4jLoggers.usesBackend()
+                ? proceed()
+                : Slf4jLoggers.provider(thisJoinPointStaticPart.getSignature().getDeclaringType());
+    }
+}

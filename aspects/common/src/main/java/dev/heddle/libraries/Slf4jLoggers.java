@@ -1,0 +1,109 @@
+package dev.heddle.libraries;
+
+import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.testing.LoggingBackend;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * Loggers of SLF4J that add their lines to the log of the running execution.
+ *
+ * <p>They are proxies, because the application brings its own SLF4J, of version 1.7 or 2. Their level is always
+ * {@code INFO}. If the level depended on whether a log is recorded, a replay could differ from the original execution.
+ */
+public final class Slf4jLoggers {
+    private static final ClassValue<Object> FACTORIES = new ClassValue<>() {
+        @Override
+        protected Object computeValue(Class<?> loggerFactory) {
+            return newFactory(loggerFactory.getClassLoader());
+        }
+    };
+
+    private Slf4jLoggers() {}
+
+    public static boolean usesBackend() {
+        return LoggingBackend.isUsedBy(Slf4jLoggers.class.getClassLoader());
+    }
+
+    /** Returns the {@code ILoggerFactory} for the SLF4J that has this {@code LoggerFactory}. */
+    public static Object factory(Class<?> loggerFactory) {
+        return FACTORIES.get(loggerFactory);
+    }
+
+    /** Returns the {@code SLF4JServiceProvider} for the SLF4J 2 that has this {@code LoggerFactory}. */
+    public static Object provider(Class<?> loggerFactory) {
+        ClassLoader loader = loggerFactory.getClassLoader();
+        return proxy(loader, "org.slf4j.spi.SLF4JServiceProvider", "Heddle",
+                (provider, method, arguments) -> switch (method.getName()) {
+                    case "getLoggerFactory" -> factory(loggerFactory);
+                    case "getMarkerFactory" -> newInstance("org.slf4j.helpers.BasicMarkerFactory", loader);
+                    case "getMDCAdapter" -> newInstance("org.slf4j.helpers.BasicMDCAdapter", loader);
+                    default -> null;
+                });
+    }
+
+    private static Object newInstance(String type, ClassLoader loader) throws ReflectiveOperationException {
+        return Class.forName(type, true, loader).getConstructor().newInstance();
+    }
+
+    private static Object newFactory(ClassLoader loader) {
+        Map<Object, Object> loggers = new ConcurrentHashMap<>();
+        return proxy(loader, "org.slf4j.ILoggerFactory", "Heddle's loggers", (factory, method, arguments) -> loggers
+                .computeIfAbsent(arguments[0], name -> proxy(loader, "org.slf4j.Logger", name, logger(name))));
+    }
+
+    private static Object proxy(ClassLoader loader, String type, Object name, InvocationHandler handler) {
+        try {
+            return Proxy.newProxyInstance(loader, new Class<?>[] {Class.forName(type, false, loader)},
+                    (proxy, method, arguments) -> switch (method.getName()) {
+                        case "toString" -> name.toString();
+                        case "hashCode" -> name.hashCode();
+                        case "equals" -> proxy == arguments[0];
+                        default -> handler.invoke(proxy, method, arguments);
+                    });
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static InvocationHandler logger(Object name) {
+        return (logger, method, arguments) -> {
+            if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(logger, method, arguments);
+            } else if (method.getReturnType() == boolean.class) {
+                return !method.getName().equals("isDebugEnabled") && !method.getName().equals("isTraceEnabled");
+            } else if (method.getReturnType() == void.class) {
+                log(method, arguments);
+                return null;
+            }
+            return name;
+        };
+    }
+
+    private static void log(Method method, Object[] arguments) {
+        ApplicationLog log = ApplicationLog.current();
+        String level = method.getName().toUpperCase(Locale.ROOT);
+        if (log != null && (level.equals("ERROR") || log.recording() && !level.matches("DEBUG|TRACE"))) {
+            FormattingTuple formatted = SimulatedJvm.withoutEffect(() -> format(method, arguments));
+            log.add(level, String.valueOf(formatted.getMessage()), formatted.getThrowable());
+        }
+    }
+
+    private static FormattingTuple format(Method method, Object[] arguments) {
+        // The text is the first parameter, or follows a marker; the last parameter may be an array.
+        int text = method.getParameterTypes()[0] == String.class ? 0 : 1;
+        Object last = arguments[arguments.length - 1];
+        Object[] values = method.isVarArgs()
+                ? (Object[]) last
+                : Arrays.copyOfRange(arguments, text + 1, arguments.length);
+        return MessageFormatter.arrayFormat((String) arguments[text], values);
+    }
+}

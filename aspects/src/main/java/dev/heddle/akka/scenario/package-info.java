@@ -1,2 +1,0 @@
-/** The part of a system under test that both kinds of scenario have in common. */
-package dev.heddle.akka.scenario;

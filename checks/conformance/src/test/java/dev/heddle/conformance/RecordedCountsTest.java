@@ -1,0 +1,33 @@
+package dev.heddle.conformance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The recorded counts belong to the present programs. Without counts, nothing would be required of Heddle. */
+class RecordedCountsTest {
+    private static final String FIX =
+            "run checks/conformance/run real --record for the program, with and without --pekko";
+
+    @ParameterizedTest
+    @EnumSource
+    void everyProgramHasCountsOfAllowedOutcomesOnly(ActorLibrary library) {
+        RecordedCounts recorded = new RecordedCounts(library);
+        List<ProgramMethod> programs = library.programs("");
+        assertEquals(programs.stream().map(ProgramMethod::name).toList(), recorded.programNames(), FIX);
+        for (ProgramMethod program : programs) {
+            assertEquals(List.of(), recorded.of(program).forbiddenBy(program), program.name() + ": " + FIX);
+        }
+    }
+
+    @Test
+    void theDocumentShowsTheCounts() throws IOException {
+        assertEquals(ConformanceTables.document(ActorLibrary.AKKA.programs("")),
+                Files.readString(ConformanceTables.DOCUMENT), FIX);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.heddle.examples.bugs;
+
+import static dev.heddle.api.Fault.CRASH;
+import static dev.heddle.api.akka.Actors.entities;
+
+import dev.heddle.api.Scenario;
+import java.time.Duration;
+import java.util.TreeSet;
+
+/**
+ * Remembered entities are not restarted after a crash.
+ *
+ * <p>The remember-entities store saves stale snapshots that contain only the entities known when the store started.
+ */
+final class ForgottenEntities {
+    private ForgottenEntities() {}
+
+    static Scenario scenario() {
+        return Doors.scenario("""
+                akka.cluster.sharding {
+                  remember-entities = on
+                  remember-entities-store = eventsourced
+                  snapshot-after = 1
+                  journal-plugin-id = akka.persistence.journal.inmem
+                  snapshot-plugin-id = snapshots
+                }
+                snapshots.class = DatabaseOfAllNodes
+                """)
+                .eventually("doors-return", Duration.ofMinutes(1), TreeSet<String>::new, (seen, states) -> {
+                    seen.addAll(entities(states));
+                    return entities(states).containsAll(seen);
+                })
+                .tolerates(CRASH);
+    }
+}

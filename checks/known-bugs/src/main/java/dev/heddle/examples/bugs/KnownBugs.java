@@ -1,0 +1,124 @@
+package dev.heddle.examples.bugs;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleException;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.system.Plugin;
+import dev.heddle.system.ScenarioTargets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Checks that each known bug of Akka is found in an affected version and not in a fixed one. */
+public final class KnownBugs {
+    private static final long SEED = 1;
+    private static final int EXECUTIONS = 500;
+    private static final String PACKAGE = KnownBugs.class.getPackageName() + ".";
+
+    private final Path build;
+    private final Map<String, TargetClassPath> versions = new HashMap<>();
+
+    /** @param build the folder with the classes of this module and a folder of jars for each version of Akka */
+    KnownBugs(Path build) {
+        this.build = build;
+    }
+
+    /** Prints a table of all known bugs. Exits with 1 if a bug is missed, or is found in an unaffected version. */
+    public static void main(String[] arguments) throws IOException {
+        KnownBugs search = new KnownBugs(Path.of(arguments[0]));
+        boolean allRight = true;
+        System.out.printf(
+                "%-12s %-20s %-42s %s%n", "report", "scenario", "affected version", "version without the bug");
+        List<KnownBug> all = Stream.of(KnownBug.OF_ACTORS, KnownBug.OF_CLUSTERS).flatMap(List::stream).toList();
+        for (KnownBug bug : all) {
+            String affected = search.inAffected(bug);
+            String unaffected = search.inUnaffected(bug);
+            allRight &= affected.startsWith("found") && (bug.unaffected() == null || unaffected.startsWith("silent"));
+            System.out.printf("%-12s %-20s %-42s %s%n", bug.report(), bug.scenario(),
+                    bug.affected() + ": " + affected,
+                    bug.unaffected() == null ? "none" : bug.unaffected() + ": " + unaffected);
+        }
+        System.exit(allRight ? 0 : 1);
+    }
+
+    String inAffected(KnownBug bug) throws IOException {
+        return search(bug.scenario(), bug.affected(), Map.of());
+    }
+
+    String inUnaffected(KnownBug bug) throws IOException {
+        return bug.unaffected() == null ? "" : search(bug.scenario(), bug.unaffected(), bug.remedy());
+    }
+
+    /** Runs executions until one violates a property, and returns the result as text. */
+    private String search(String scenario, String version, Map<String, String> options) throws IOException {
+        Target target = targets(scenario, version).create(1, NetworkKind.FIFO, List.of(), new TreeMap<>(options));
+        FuzzSettings settings = new FuzzSettings(
+                target.workload(), target.clients(), -1, target.faults(), target.preferences().weights());
+        StrategyFactory strategies = Strategies.all().get(0);
+        RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(target.preferences().timing())
+                .withLimits(target.preferences().limits());
+        boolean byException = KnownBug.SHOWN_BY_EXCEPTION.contains(scenario);
+        List<Invariant> invariants = target.invariants().stream()
+                .filter(invariant -> byException || !invariant.id().equals("no-uncaught-exception")).toList();
+        try (Coordinator coordinator = new Coordinator(target, invariants, run)) {
+            for (int i = 0; i < EXECUTIONS; i++) {
+                NumberedExecution execution = new NumberedExecution(SEED, i);
+                Outcome outcome = execution.run(coordinator, strategies, settings, StepListener.NONE);
+                if (outcome instanceof Outcome.Violated) {
+                    return "found in execution " + i;
+                } else if (!(outcome instanceof Outcome.Passed)) {
+                    return "stopped by " + outcome;
+                }
+            }
+        }
+        return "silent for " + EXECUTIONS + " executions";
+    }
+
+    /** Replays the saved schedule of a cluster scenario against the given Akka version. */
+    Outcome replay(String scenario, String version) throws IOException, ScheduleException {
+        Schedule schedule = ScheduleFormat.read(
+                build.resolveSibling("schedules").resolve(scenario + ".schedule"), Faults.VOCABULARY);
+        Target target = targets(scenario, version).create(schedule.header());
+        try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
+            return replayer.strict(schedule, StepListener.NONE).outcome();
+        }
+    }
+
+    private TargetFactory targets(String scenario, String version) throws IOException {
+        TargetClassPath targetPath = versions.get(version);
+        if (targetPath == null) {
+            targetPath = TargetClassPath.open(classPath(version), KnownBugs.class.getClassLoader());
+            versions.put(version, targetPath);
+        }
+        return new ScenarioTargets(targetPath.load(PACKAGE + scenario), "", Plugin.of(targetPath));
+    }
+
+    private List<Path> classPath(String version) throws IOException {
+        try (Stream<Path> akka = Files.list(build.resolve("akka-" + version));
+                Stream<Path> others = Files.list(build.resolve("lib"))) {
+            return Stream.of(Stream.of(build.resolve("classes")), akka.sorted(), others.sorted())
+                    .flatMap(entries -> entries)
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.heddle.examples.ownership;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.Heddle;
+import org.junit.jupiter.api.Test;
+
+class OwnershipTest {
+
+    @Test
+    void ownerStaysAfterItHasGivenUp() {
+        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings()
+                .schedule("schedules/stale-owner.schedule")
+                .check(OwnershipScenario::scenario));
+        assertTrue(found.getMessage().contains("one-owner violated"), found.getMessage());
+    }
+}

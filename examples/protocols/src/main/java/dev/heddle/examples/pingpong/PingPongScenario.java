@@ -1,0 +1,17 @@
+package dev.heddle.examples.pingpong;
+
+import static dev.heddle.api.akka.Actors.node;
+
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+
+/** Two nodes, {@code ping} and {@code pong}. No more balls may come back than were served. */
+final class PingPongScenario {
+    Scenario pingPong(Setup setup) {
+        boolean eager = setup.bug("pong-eager", "pong returns every third ball twice");
+        var ping = node("ping", n -> new Ping(n.ref("pong")));
+        return Scenario.of(ping, node("pong", n -> new Pong(eager)))
+                .clientsSend(ping, rng -> "serve")
+                .always("no-ball-from-nowhere", s -> s.of(ping).returned() <= s.of(ping).served());
+    }
+}

@@ -1,4 +1,0 @@
-package dev.heddle.examples.commit;
-
-/** The outcome of a transaction. */
-enum CommitOutcome { COMMIT, ABORT }

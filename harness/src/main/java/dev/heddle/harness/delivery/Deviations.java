@@ -1,0 +1,138 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.Preemptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * A fixed order of the steps in simulated time, and the deviations from it in the current execution.
+ *
+ * <p>In the fixed order, steps run as they become ready, but a thread that has waited needs a little longer to go on.
+ * Every other order is a list of {@link Postpone} and {@link Preempt} events, as in delay-bounded scheduling (Emmi et
+ * al., POPL 2011). So a minimizer can remove one difference at a time, which it cannot do with waits that follow from a
+ * seed.
+ */
+public final class Deviations {
+    /** The label of the step in which a thread goes on. */
+    public static final String RESUME = "resume";
+
+    /** The place of a preemption within the actor library, directly after it has enqueued a message. */
+    public static final String AFTER_SEND = "send";
+
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long STEP_MICROS = 1;
+    private static final long RESUME_MICROS = 20;
+
+    private final Map<StepId, Integer> planned = new HashMap<>();
+    private final List<Event> chosen = new ArrayList<>();
+    private boolean enabled;
+    private Chooser chooser;
+    private Consumer<String> places;
+
+    /** The decisions of a search. */
+    public interface Chooser {
+        /** Returns the additional wait, in microseconds, of a step that has become ready or a timer that is armed. */
+        int postponement(Pending pending);
+
+        /**
+         * Returns true to preempt the running code before an operation.
+         *
+         * @param shared true if others are known to touch the same memory
+         */
+        boolean preempts(String place, boolean shared);
+    }
+
+    Deviations() {}
+
+    /** Makes all executions of the world follow the fixed order, instead of waits that follow from the seed. */
+    public void enable() {
+        enabled = true;
+    }
+
+    public boolean areEnabled() {
+        return enabled;
+    }
+
+    void clear() {
+        planned.clear();
+        chosen.clear();
+        chooser = null;
+        places = null;
+    }
+
+    /** Lets a search choose the deviations of this execution. Must be called before the first step. */
+    public void search(Chooser decisions) {
+        chooser = decisions;
+    }
+
+    /** Reports each place at which code could be preempted in this execution, as {@code Cache.java:41}. */
+    public void watch(Consumer<String> listener) {
+        places = listener;
+    }
+
+    /** Returns the deviations that the search has chosen. A replay of them at time 0 repeats the execution. */
+    public List<Event> chosen() {
+        return List.copyOf(chosen);
+    }
+
+    public void plan(Postpone event) {
+        planned.put(event.step(), event.micros());
+    }
+
+    /** Returns the time at which a ready message, timer or task has its turn. */
+    long turnNanos(Pending pending, long nowNanos) {
+        if (pending.wasReady) {
+            return Math.max(pending.dueNanos, nowNanos + STEP_MICROS * NANOS_PER_MICRO);
+        }
+        pending.wasReady = true;
+        String label = pending instanceof Timer ? "timer-message" : pending.label();
+        long usual = label.equals(RESUME) ? RESUME_MICROS : STEP_MICROS;
+        return nowNanos + (usual + postponement(pending, label)) * NANOS_PER_MICRO;
+    }
+
+    /** Returns the time by which a timer that is being armed will be late. */
+    long latenessNanos(Timer timer) {
+        return postponement(timer, timer.label()) * NANOS_PER_MICRO;
+    }
+
+    private int postponement(Pending pending, String label) {
+        pending.id = new StepId(pending.receiver().name(), label, pending.receiver().count(label));
+        if (chooser == null) {
+            return planned.getOrDefault(pending.id, 0);
+        }
+        int micros = chooser.postponement(pending);
+        if (micros > 0) {
+            chosen.add(new Postpone(pending.id, micros));
+        }
+        return micros;
+    }
+
+    /** Returns true if running code has to report its operations. */
+    public boolean needOperations() {
+        return chooser != null || places != null;
+    }
+
+    /** Called before an operation; see {@link Preemptions#reach}. Returns true if a search preempts the code there. */
+    public boolean preempts(Endpoint owner, String place, boolean shared, BooleanSupplier canStop) {
+        if (places != null) {
+            places.accept(place);
+        }
+        if (chooser == null) {
+            return false;
+        }
+        int occurrence = owner.count(place);
+        boolean preempts = chooser.preempts(place, shared) && canStop.getAsBoolean();
+        if (preempts) {
+            chosen.add(new Preempt(owner.name(), place, occurrence));
+        }
+        return preempts;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.ChangedMessage;
+import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.LostMessage;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Records the failures of a step: exceptions, changed messages and uncontrolled behavior. */
+public final class FailureTracker {
+    private final NodeSet nodes;
+    private Failure failure;
+    private ChangedMessage changed;
+    private List<LostMessage> lost = List.of();
+    private UncontrolledBehavior uncontrolled;
+    private Deadlock deadlock;
+    private boolean injecting;
+    private boolean injected;
+    private boolean faultFree;
+    private long lastFaultNanos;
+
+    public FailureTracker(NodeSet nodes) {
+        this.nodes = nodes;
+    }
+
+    public void clear() {
+        failure = null;
+        changed = null;
+        deadlock = null;
+        lost = List.of();
+        uncontrolled = null;
+        faultFree = true;
+        injecting = false;
+        injected = false;
+        lastFaultNanos = 0;
+    }
+
+    public void nextStep(Action action) {
+        failure = null;
+        changed = null;
+        deadlock = null;
+        lost = List.of();
+        faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
+        if (action instanceof Intervention timed && !action.toEvent().faultFree()) {
+            lastFaultNanos = StepContext.EPOCH_NANOS + timed.nanos();
+        }
+    }
+
+    /** Records a fault in a handler, or the loss of a command to a node that is down. */
+    public void faultHappened() {
+        faultFree = false;
+    }
+
+    /** Returns true if nothing was lost and no action was a fault. */
+    public boolean faultFree() {
+        return faultFree;
+    }
+
+    /** Returns the time of the last fault in simulated time, or the end of the last pause; 0 if there was none. */
+    public long lastFaultNanos() {
+        return nodes.all().stream().mapToLong(node -> node.pausedUntilNanos).reduce(lastFaultNanos, Math::max);
+    }
+
+    /** Returns the first uncaught exception of this step, or null. */
+    public Failure failure() {
+        return failure;
+    }
+
+    /**
+     * Records the first exception of the step. Ignores consequences of injected faults and exceptions of crashed nodes.
+     */
+    public void failed(Failure uncaught) {
+        boolean mute = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
+        if (failure == null && !mute && !InjectedException.causes(uncaught.cause())) {
+            failure = uncaught;
+        }
+    }
+
+    /** Returns the deadlock that the step completed, or null. */
+    public Deadlock deadlock() {
+        return deadlock;
+    }
+
+    public void deadlocked(Deadlock found) {
+        deadlock = found;
+    }
+
+    /** Returns the changed message that the step delivered, or null. */
+    public ChangedMessage changed() {
+        return changed;
+    }
+
+    /** Records a message that is about to be delivered, if its text has changed since it was sent. */
+    void delivers(Message message) {
+        String received = message.changedText();
+        if (received == null || received.equals(message.text())) {
+            return;
+        }
+        List<String> nodes = Stream.of(message.from(), message.to())
+                .filter(endpoint -> endpoint.node() != null)
+                .map(endpoint -> endpoint.node().name())
+                .distinct()
+                .toList();
+        changed = new ChangedMessage(
+                nodes, message.from().name(), message.to().name(), message.kind(), message.text(), received);
+    }
+
+    /** Returns the messages that the target dropped in this step. */
+    public List<LostMessage> lostMessages() {
+        return lost;
+    }
+
+    /**
+     * Records a lost message or write. After the first fault, only writes count, because a correct system may lose
+     * messages then.
+     */
+    public void lost(LostMessage message) {
+        if (faultFree || message.reason() == LostMessage.Reason.ANSWERED_EARLY) {
+            lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
+        }
+    }
+
+    /** Returns the first uncontrolled behavior of the target, or null. */
+    public UncontrolledBehavior uncontrolled() {
+        return uncontrolled;
+    }
+
+    /** Records uncontrolled behavior, if it is the first. */
+    public void uncontrolled(UncontrolledBehavior behavior) {
+        if (uncontrolled == null) {
+            uncontrolled = behavior;
+        }
+    }
+
+    /** Makes the next handler throw an exception. */
+    public void inject() {
+        injecting = true;
+    }
+
+    /** Cancels the injected exception. Returns true if no handler has thrown it. */
+    public boolean withdraw() {
+        boolean unused = injecting;
+        injecting = false;
+        return unused;
+    }
+
+    /** Called when a handler begins. Throws the injected exception, if there is one. */
+    public void enters() {
+        if (injecting) {
+            injecting = false;
+            injected = true;
+            faultHappened();
+            throw new InjectedException();
+        }
+    }
+
+    /** Returns true if a handler has thrown an injected exception. */
+    public boolean hasInjected() {
+        return injected;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.schedule.Event;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The record of an execution. It contains references only; texts are created when they are needed. */
+public final class History {
+    private final ArrayList<Action> performed = new ArrayList<>();
+    private final ArrayList<Pending> created = new ArrayList<>();
+    private final ArrayList<Response> responses = new ArrayList<>();
+    private final Set<String> faultMoves = new LinkedHashSet<>();
+    /** The number of messages, timers and tasks created before the current step. */
+    private int createdBeforeStep;
+    private int size;
+    private boolean forgets;
+    private boolean persisted;
+    private long steps;
+    private Action current;
+    private boolean currentIsChosen;
+
+    public void clear() {
+        performed.clear();
+        created.clear();
+        responses.clear();
+        faultMoves.clear();
+        persisted = false;
+        createdBeforeStep = 0;
+        size = 0;
+        forgets = false;
+    }
+
+    /**
+     * Keeps no further messages, timers and tasks in this execution, so that it can have millions of steps. Their
+     * causes and occurrences are then unknown, and the execution cannot be recorded.
+     */
+    public void forget() {
+        forgets = true;
+    }
+
+    boolean forgets() {
+        return forgets;
+    }
+
+    /** @param chosen false for a step that a fixed rule determined */
+    public void performed(Action action, boolean chosen) {
+        createdBeforeStep = size;
+        steps++;
+        current = action;
+        currentIsChosen = chosen;
+        if (chosen) {
+            performed.add(action);
+        }
+    }
+
+    /** Returns a number that changes with each step. */
+    public long steps() {
+        return steps;
+    }
+
+    /**
+     * Returns the action of the current step, or its {@link Arrival} if the message or timer has only reached a
+     * mailbox.
+     */
+    public Action current() {
+        return current;
+    }
+
+    /** Records that the current step has put its message or timer into a mailbox, and has not handled it. */
+    void onlyArrived(Pending pending) {
+        if (current == pending) {
+            current = new Arrival(pending);
+            if (currentIsChosen) {
+                performed.set(performed.size() - 1, current);
+            }
+        }
+    }
+
+    /** Records an action as if it had been chosen before the current step. */
+    public void insertBeforeStep(Action action) {
+        performed.add(performed.size() - (currentIsChosen ? 1 : 0), action);
+    }
+
+    /** Returns true if a strategy has chosen the current step, and false if a fixed rule has determined it. */
+    public boolean isCurrentChosen() {
+        return currentIsChosen;
+    }
+
+    void created(Pending pending) {
+        size++;
+        if (!forgets) {
+            created.add(pending);
+        }
+    }
+
+    /** Returns the number of messages, timers and tasks that the current step has created. */
+    public int createdInStep() {
+        return size - createdBeforeStep;
+    }
+
+    public void responded(Response response) {
+        responses.add(response);
+    }
+
+    /** Returns the number of messages, timers and tasks created so far. */
+    public int size() {
+        return size;
+    }
+
+    /** Returns the chosen actions in order, without the steps of the fair end. */
+    public List<Action> performed() {
+        return Collections.unmodifiableList(performed);
+    }
+
+    /** Returns all messages, timers and tasks in the order in which they were created. */
+    public List<Pending> created() {
+        return Collections.unmodifiableList(created);
+    }
+
+    /** Returns the answers to clients, in order. */
+    public List<Response> responses() {
+        return Collections.unmodifiableList(responses);
+    }
+
+    /**
+     * Returns the execution as events. Another thread may call this while the last step hangs, because the method reads
+     * only what was created before that step.
+     */
+    public List<Event> events() {
+        List<Event> events = new ArrayList<>(performed.size());
+        for (int i = 0; i < performed.size(); i++) {
+            events.add(performed.get(i).toEvent());
+        }
+        return events;
+    }
+
+    /** Records that a search has chosen a fault, by the name of its move. */
+    public void choseFault(String move) {
+        faultMoves.add(move);
+    }
+
+    /** Returns the names of the moves by which a search has chosen faults in this execution. */
+    public Set<String> faultMoves() {
+        return Collections.unmodifiableSet(faultMoves);
+    }
+
+    public void persisted() {
+        persisted = true;
+    }
+
+    public boolean hasPersisted() {
+        return persisted;
+    }
+}

@@ -1,0 +1,18 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.schedule.Event;
+
+/**
+ * An action that happens at a time.
+ *
+ * @param nanos the time since the beginning of the execution
+ */
+public record Intervention(long nanos, Action action) implements Action {
+
+    @Override
+    public Event toEvent() {
+        return new At(nanos, action.toEvent());
+    }
+}

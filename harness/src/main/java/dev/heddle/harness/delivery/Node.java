@@ -1,0 +1,190 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.random.NodeRandom;
+
+/** A node: a top-level actor and all its descendants, which crash together. */
+public final class Node {
+    private final String name;
+    private final int index;
+    private final NodeDisk disk = new NodeDisk();
+    private final NodeRandom random = new NodeRandom();
+    private Endpoint endpoint;
+    private int incarnation;
+    private boolean up;
+    private boolean reserved;
+    private Object handle;
+    private long tearing;
+    /** The time until which the node handles nothing. */
+    long pausedUntilNanos;
+    boolean wasPaused;
+    boolean wasDelayed;
+    /** The additional time of the next call to a database or service. */
+    long slowCallNanos;
+    /** The start and the end of the period in which, without a break, some work has waited for a thread. */
+    long busySinceNanos;
+    long busyUntilNanos;
+    private int failingCall;
+    private long skewNanos;
+    private long monotonicNanos;
+
+    Node(String name, int index) {
+        this.name = name;
+        this.index = index;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns the index among the nodes, from 0. */
+    public int index() {
+        return index;
+    }
+
+    /** Returns the endpoint of the top-level actor. */
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
+    /** Returns true if the node has been paused since its last start. */
+    public boolean wasPaused() {
+        return wasPaused;
+    }
+
+    /** Returns true if a fault has paused the node since its last start, or delayed a message to or from it. */
+    public boolean wasSlow() {
+        return wasPaused || wasDelayed;
+    }
+
+    /** Returns the number of starts: 0 before the boot, 1 after it. */
+    public int incarnation() {
+        return incarnation;
+    }
+
+    /** Returns true from a start to the next crash. A node that is down has no effect on others. */
+    public boolean up() {
+        return up;
+    }
+
+    /** Returns true if the node did not start with the other nodes, and has not been added yet. */
+    public boolean reserved() {
+        return reserved;
+    }
+
+    /** Keeps the node from starting with the other nodes. */
+    public void reserve() {
+        reserved = true;
+    }
+
+    public NodeDisk disk() {
+        return disk;
+    }
+
+    /** Returns the random numbers of the current incarnation. */
+    public NodeRandom random() {
+        return random;
+    }
+
+    /** Returns the adapter's object for this node, or null. */
+    public Object handle() {
+        return handle;
+    }
+
+    /** Sets the adapter's object for this node. It is removed when the node stops. */
+    public void handle(Object adaptersOwn) {
+        handle = adaptersOwn;
+    }
+
+    /**
+     * Returns the position of the failing exchange among the node's next requests to and answers from services, where 1
+     * is the next. Returns 0 if none will fail.
+     */
+    public int failingCall() {
+        return failingCall;
+    }
+
+    public void failingCall(int number) {
+        failingCall = number;
+    }
+
+    /** Counts a request to or an answer from a service. Returns true if it fails. */
+    boolean failsCall() {
+        return failingCall > 0 && --failingCall == 0;
+    }
+
+    /** Returns the offset of the node's clocks from the true time; negative if they are behind. */
+    public long skewNanos() {
+        return skewNanos;
+    }
+
+    /** Sets the offset of the node's clocks, which survives crashes. */
+    public void skewNanos(long ahead) {
+        skewNanos = ahead;
+    }
+
+    /** Returns the time that the node's wall clock shows at a true time. */
+    public long wallNanos(long trueNanos) {
+        return trueNanos + skewNanos;
+    }
+
+    /**
+     * Returns the time that the node's monotonic clock shows at a true time. It never decreases within an incarnation.
+     */
+    public long monotonicNanos(long trueNanos) {
+        monotonicNanos = Math.max(monotonicNanos, trueNanos + skewNanos);
+        return monotonicNanos;
+    }
+
+    void wipe(Endpoint fresh, long seed) {
+        endpoint = fresh;
+        incarnation = 0;
+        up = false;
+        reserved = false;
+        handle = null;
+        pausedUntilNanos = 0;
+        wasPaused = false;
+        wasDelayed = false;
+        slowCallNanos = 0;
+        failingCall = 0;
+        busyUntilNanos = 0;
+        skewNanos = 0;
+        disk.wipe();
+        random.reset(seed, index, 0);
+    }
+
+    void up(long seed) {
+        up = true;
+        reserved = false;
+        incarnation++;
+        monotonicNanos = Long.MIN_VALUE;
+        pausedUntilNanos = 0;
+        wasPaused = false;
+        wasDelayed = false;
+        // Counter 0 is free, because the node's random numbers start at 1.
+        tearing = NodeRandom.draw(seed, index, incarnation, 0);
+        disk.mount();
+        random.reset(seed, index, incarnation);
+    }
+
+    void down() {
+        up = false;
+        disk.crash(tearing);
+    }
+
+    /** Runs code as if the node were down, so that it has no effect on others. */
+    public void whileMute(Runnable body) {
+        boolean before = up;
+        up = false;
+        try {
+            body.run();
+        } finally {
+            up = before;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,7 @@
+package dev.heddle.harness.delivery;
+
+/** A node that supports graceful shutdown. An adapter registers it with {@link Node#handle(Object)}. */
+public interface NodeProcess {
+    /** Asks the process to shut down, like {@code SIGTERM}. Does not wait for the shutdown. */
+    void shutDown();
+}

@@ -1,0 +1,165 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.Port;
+
+/**
+ * A message, timer or task that waits to be delivered to an actor.
+ *
+ * <p>Schedules identify it by its actors, text and occurrence, so the text must not depend on hashes, uids or times.
+ */
+public abstract sealed class Pending implements Action permits Message, Timer, Task {
+    /** The maximum length of a text. Longer ones are cut and end in their length and hash. */
+    static final int MAX_TEXT = 100_000;
+
+    private final Endpoint receiver;
+    /** The counter that assigns the occurrence, or null before {@link #join}. */
+    private OccurrenceCounter counter;
+    private String text;
+    /** The previous message, timer or task of the same counter, or null. */
+    Pending previous;
+    /** The 1-based occurrence, or 0 if not yet assigned. */
+    int occurrence;
+    /** The position among everything created in the execution. */
+    long serial;
+    /** The time at which it arrives, in nanoseconds; only in simulated time. */
+    long dueNanos;
+    /** The message, timer or task whose code created this one, or null. */
+    Pending cause;
+    /** The incarnation of the receiver's node in which this event is queued, or 0 if it is not queued. */
+    int queuedIn;
+    /** The code that handles this event, or null unless the event is {@linkplain Port#ready ready}. */
+    Runnable turn;
+    /** True once this event has been counted as a delivery. */
+    boolean delivered;
+
+    /** The name of this event in the fixed order, or null. */
+    StepId id;
+
+    /** True once this event has been given a turn in the fixed order. */
+    boolean wasReady;
+
+    Pending(Endpoint receiver) {
+        this.receiver = receiver;
+    }
+
+    /** Returns the actor or thread that this message, timer or task is delivered to. */
+    public final Endpoint receiver() {
+        return receiver;
+    }
+
+    /** Returns true while this message, timer or task waits inside its node: in a mailbox, or for a thread. */
+    public final boolean isQueued() {
+        return queuedIn != 0 && queuedIn == receiver.node().incarnation() && receiver.node().up();
+    }
+
+    /** Returns true if the code that handled {@code other} has created this event, directly or through other events. */
+    public final boolean isCausedBy(Pending other) {
+        Pending earlier = cause;
+        while (earlier != null && earlier != other) {
+            earlier = earlier.cause;
+        }
+        return earlier != null;
+    }
+
+    /**
+     * Returns true for the bookkeeping of a library, which is left out of explanations, and counts as only a fraction
+     * of a delivery.
+     */
+    public boolean isInternal() {
+        return false;
+    }
+
+    /** Returns the position among all messages, timers and tasks created in the execution. */
+    public final long serial() {
+        return serial;
+    }
+
+    /**
+     * Lets this message, timer or task arrive at its node, on the calling thread: runs its code, or
+     * {@linkplain Port#queue queues} it in a mailbox.
+     */
+    protected abstract void perform();
+
+    /** Returns the text of the contents. Called at most once. */
+    protected abstract String describe();
+
+    /** Returns the text that identifies the contents. */
+    public final String text() {
+        if (text == null) {
+            String described = described();
+            text = described.length() <= MAX_TEXT
+                    ? described
+                    : described.substring(0, MAX_TEXT) + "…{length=" + described.length() + " hash="
+                            + Integer.toHexString(described.hashCode()) + "}";
+        }
+        return text;
+    }
+
+    private String described() {
+        try {
+            return describe();
+        } catch (Throwable e) {
+            StableText.passOn(e);
+            return getClass().getSimpleName() + "{its text threw " + e.getClass().getName() + "}";
+        }
+    }
+
+    /**
+     * Returns the kind, such as the name of a message's class: one of a few words that do not depend on the contents.
+     * By default the beginning of the text.
+     */
+    public String kind() {
+        String whole = text();
+        int end = 0;
+        while (end < whole.length() && Character.isLetter(whole.charAt(end))) {
+            end++;
+        }
+        return whole.substring(0, end);
+    }
+
+    /** Returns a word for the {@link StepId}. Unlike {@link #kind}, it never runs code of the application. */
+    public String label() {
+        return this instanceof Timer ? "timer" : "message";
+    }
+
+    /** Returns the name of this event in the {@linkplain Deviations fixed order}, or null in other orders. */
+    public final StepId id() {
+        return id;
+    }
+
+    /** Returns true if this message, timer or task is part of the execution's history. */
+    final boolean isRecorded() {
+        return counter != null;
+    }
+
+    /** Adds this message, timer or task to the counter that assigns its occurrence. */
+    final void join(OccurrenceCounter own) {
+        if (counter != null) {
+            throw new IllegalStateException(
+                    "a message, timer or task can be added only once; create a new one instead of reusing '"
+                            + text() + "'");
+        }
+        counter = own;
+        previous = own.follow(this);
+    }
+
+    /** Unlinks this event from earlier and later ones, so that each can be garbage collected once it has happened. */
+    final void forgetHistory() {
+        cause = null;
+        previous = null;
+        if (counter != null) {
+            counter.follow(null);
+        }
+    }
+
+    /** Returns the 1-based occurrence of this text in its counter, in creation order. */
+    public final int occurrence() {
+        if (occurrence == 0) {
+            counter.number(this);
+        }
+        return occurrence;
+    }
+}

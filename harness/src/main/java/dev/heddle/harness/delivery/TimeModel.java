@@ -1,0 +1,66 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.schedule.Event;
+import java.util.List;
+
+/**
+ * The rule that decides when messages arrive, timers fire and tasks run: {@link AsynchronousTime} or {@link
+ * SimulatedTime}. Times are nanoseconds of the virtual clock.
+ */
+public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
+    /** Returns the number of messages, timers and tasks that can be delivered next. */
+    public abstract int choices();
+
+    /** Returns the i-th of the {@linkplain #choices choices}, in an order that is the same in every run. */
+    public abstract Pending choice(int i);
+
+    /** Returns true if the model lets a pending message, timer or task be the next step. */
+    public abstract boolean allows(Pending pending);
+
+    /** Returns the step that the model puts before an event of a schedule, or null if the event is next. */
+    public abstract Action dueBefore(Event event);
+
+    /** Returns true if the time of an event of a schedule has passed. */
+    public abstract boolean isLate(Event event);
+
+    /**
+     * Returns the next step in a fair order, or null if nothing is pending or the next step is to fire an armed timer.
+     */
+    public abstract Action oldest();
+
+    /** Returns the timer that is due first, or null. Called only if there is no {@link #oldest} step. */
+    public abstract Timer dueFirst();
+
+    /** Returns true if a message or timer that is ready on its arrival is handled in the same step. */
+    abstract boolean runsOnArrival(Pending pending);
+
+    /** Returns true if something else could run while the running code is preempted. */
+    public abstract boolean hasWorkSoon();
+
+    /**
+     * Returns an action with a time in the range {@code [from, end)}, or null if the range is empty. Asynchronous time
+     * returns the action unchanged, because its schedules have no times.
+     */
+    public abstract Action between(long from, long end, Action action);
+
+    /** Begins an execution. */
+    void reset(long seed) {}
+
+    /** Ends a step. */
+    void stepped() {}
+
+    /** Sets the time at which a message arrives. Returns false if the network loses it. */
+    boolean send(Message message) {
+        return true;
+    }
+
+    /** Sets the time at which a timer fires. */
+    void arm(Timer timer) {}
+
+    /** Sets the time at which a ready message, timer or task has its turn. */
+    void ready(Pending pending) {}
+
+    /** Ends all pauses, losses and unusual latencies. */
+    public void stopFaults(List<Node> nodes) {}
+}

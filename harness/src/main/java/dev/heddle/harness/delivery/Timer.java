@@ -1,0 +1,46 @@
+package dev.heddle.harness.delivery;
+
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.schedule.Event;
+
+/** An armed timer of an actor. The adapter arms a periodic timer again each time it fires. */
+public abstract non-sealed class Timer extends Pending {
+    private final long deadlineNanos;
+    int index = -1;
+
+    /** @param deadlineNanos the virtual time at which it is due */
+    protected Timer(Endpoint owner, long deadlineNanos) {
+        super(owner);
+        this.deadlineNanos = StepContext.bounded(deadlineNanos);
+    }
+
+    /** Returns the actor that armed the timer. */
+    public final Endpoint owner() {
+        return receiver();
+    }
+
+    /** Returns the virtual time at which the timer is due, in nanoseconds. */
+    public final long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /** Returns true if the timer sends a message that is still handled if the timer is cancelled after its expiry. */
+    public boolean outlivesCancelling() {
+        return false;
+    }
+
+    /** Returns false if the timer's code waits for a thread like a task, so that it runs a little late. */
+    protected boolean isExact() {
+        return true;
+    }
+
+    /** Returns true until the timer expires, is cancelled or its node crashes. */
+    public final boolean armed() {
+        return index >= 0;
+    }
+
+    @Override
+    public final Event toEvent() {
+        return new Fire(owner().name(), text(), occurrence());
+    }
+}

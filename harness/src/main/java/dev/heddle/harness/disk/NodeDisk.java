@@ -1,0 +1,168 @@
+package dev.heddle.harness.disk;
+
+import dev.heddle.harness.disk.DiskPoint.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The disk of one node: a journal of records, of which a prefix is synced.
+ *
+ * <p>A crash loses the unsynced tail and nothing else. Records are stored by reference, so they must be immutable.
+ * Writes of a node that has crashed in the middle of a handler are ignored. An operation throws a {@link DiskException}
+ * if a {@link DiskError} has been injected.
+ */
+public final class NodeDisk {
+    private final ArrayList<Object> journal = new ArrayList<>();
+    private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
+    private int synced;
+    private boolean mounted;
+    private boolean used;
+    private Operation lethal;
+    private int operationsLeft;
+    private Runnable loss;
+
+    /** Appends a record to the unsynced tail. */
+    public void write(Object immutableRecord) {
+        if (mounted) {
+            fail(DiskError.WRITE, "the write failed");
+            journal.add(immutableRecord);
+            done(Operation.WRITE);
+        }
+    }
+
+    /** Makes everything written so far durable. */
+    public void sync() {
+        if (mounted) {
+            fail(DiskError.WRITE, "the sync failed");
+            synced = journal.size();
+            done(Operation.SYNC);
+        }
+    }
+
+    /**
+     * Keeps the first records and deletes the others. The deletion is durable at once and counts as a write. Stores use
+     * it to remove a {@link TornRecord}.
+     */
+    public void truncate(int kept) {
+        if (mounted) {
+            fail(DiskError.WRITE, "the truncation failed");
+            keep(kept);
+            synced = Math.min(synced, kept);
+            done(Operation.WRITE);
+        }
+    }
+
+    /**
+     * Returns a read-only live view of all records, oldest first, including unsynced ones. After a crash the last one
+     * may be a {@link TornRecord}.
+     */
+    public List<Object> records() {
+        if (mounted) {
+            fail(DiskError.READ, "the read failed");
+        }
+        return Collections.unmodifiableList(journal);
+    }
+
+    /** Returns the number of records, including unsynced ones. Never fails. */
+    public int writtenCount() {
+        return journal.size();
+    }
+
+    /** Returns the number of leading records that survive a crash. */
+    public int syncedCount() {
+        return synced;
+    }
+
+    /** Returns true if the node has read or written the disk in this execution. */
+    public boolean wasUsed() {
+        return used;
+    }
+
+    private void fail(DiskError error, String what) {
+        used = true;
+        if (!due.isEmpty() && due.remove(error)) {
+            throw new DiskException(what);
+        }
+    }
+
+    private void done(Operation operation) {
+        if (lethal == operation && --operationsLeft == 0) {
+            lethal = null;
+            loss.run();
+            throw new PowerLoss();
+        }
+    }
+
+    private void keep(int count) {
+        journal.subList(Math.min(count, journal.size()), journal.size()).clear();
+    }
+
+    // ---- called by the world ----
+
+    /** Injects an error that happens once. */
+    public void fault(DiskError error) {
+        due.add(error);
+    }
+
+    /** Removes all injected errors that have not happened yet. */
+    public void mend() {
+        due.clear();
+    }
+
+    /** Returns true if an error has been injected and has not happened yet. */
+    public boolean isDue(DiskError error) {
+        return due.contains(error);
+    }
+
+    /**
+     * Crashes the node at a point of the handler that is about to run.
+     *
+     * @param onLoss called at the crash, to stop the node from having any further effect
+     */
+    public void losePowerAt(DiskPoint point, Runnable onLoss) {
+        lethal = point.operation();
+        operationsLeft = point.count();
+        loss = onLoss;
+    }
+
+    /** Removes the crash point if it was not reached. */
+    public void keepPower() {
+        lethal = null;
+    }
+
+    /** Allows a starting node to write. */
+    public void mount() {
+        mounted = true;
+    }
+
+    /**
+     * Loses the unsynced tail, or only a part of it if a torn write was injected, and ignores writes until the next
+     * mount.
+     *
+     * @param draw a random number that decides how much of a torn tail survives
+     */
+    public void crash(long draw) {
+        mounted = false;
+        int tail = journal.size() - synced;
+        if (due.remove(DiskError.TORN) && tail > 0) {
+            keep(synced + 1 + (int) Long.remainderUnsigned(draw, tail));
+            journal.set(journal.size() - 1, new TornRecord());
+        } else {
+            keep(synced);
+        }
+        synced = journal.size();
+    }
+
+    /** Deletes all records and injected errors, as before the first boot. */
+    public void wipe() {
+        mounted = false;
+        used = false;
+        journal.clear();
+        due.clear();
+        lethal = null;
+        synced = 0;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.heddle.harness.event;
+
+import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Form.Owned;
+import dev.heddle.harness.schedule.Verb;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Execution of a task. */
+public record Run(String owner, String task, int occurrence) implements Handover {
+    /** The beginning of the text of a task that continues preempted code. The place follows it. */
+    public static final String RESUME_AT = "resume at ";
+
+    public static final Verb VERB = new Verb("run n1 TASK#1", (form, rest) -> {
+        Owned owned = form.owned(rest, "#");
+        return new Run(owned.owner(), owned.name(), owned.occurrence());
+    });
+
+    @Override
+    public String line() {
+        return "run " + owner + " " + Escapes.escape(task) + "#" + occurrence;
+    }
+
+    @Override
+    public String words(UnaryOperator<String> shown) {
+        return resumesAt() != null
+                ? owner + " resumes at " + resumesAt()
+                : owner + " runs " + shown.apply(task) + " #" + occurrence;
+    }
+
+    /** Returns the place at which this task continues preempted code, or null for other tasks. */
+    public String resumesAt() {
+        return task.startsWith(RESUME_AT) ? task.substring(RESUME_AT.length()) : null;
+    }
+
+    @Override
+    public List<String> nodes() {
+        return List.of(Event.nodeOf(owner));
+    }
+}

@@ -1,0 +1,29 @@
+package dev.heddle.harness.failure;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Describes a {@link NoClassDefFoundError} with its fix. */
+public final class MissingClass {
+    private static final Pattern TYPED_ACTORS = Pattern.compile("(?:org\\.apache\\.)?(akka|pekko)\\.actor\\.typed\\.");
+
+    private MissingClass() {}
+
+    /** Returns the name of the class that is not on the class path, or empty if another error was thrown. */
+    public static Optional<String> of(Throwable thrown) {
+        // If a class cannot be initialized, the message is a sentence.
+        return thrown instanceof NoClassDefFoundError && thrown.getMessage() != null
+                && thrown.getMessage().indexOf(' ') < 0
+                        ? Optional.of(thrown.getMessage().replace('/', '.'))
+                        : Optional.empty();
+    }
+
+    /** @param needing the class or method that uses the missing class */
+    public static String explain(String needing, String missing) {
+        Matcher typed = TYPED_ACTORS.matcher(missing);
+        return needing + " needs the class " + missing + (typed.lookingAt()
+                ? "; add " + typed.group(1) + "-actor-typed to the class path, with the jars that it needs"
+                : ", which is not on the class path; add the folder or jar that holds it");
+    }
+}

@@ -1,0 +1,85 @@
+package dev.heddle.harness.failure;
+
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.UnreadableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * An action of the target that cannot be replayed: it blocked, hung, or used a thread or clock that Heddle does not
+ * control.
+ *
+ * @param what one line that describes the action and its origin
+ * @param remedy one line that describes the fix
+ * @param culprit an exception whose stack trace shows the place
+ * @param exceedsLimit true if the code has used too much time, memory or steps, as a livelock does; false if it needs
+ *     something that Heddle does not simulate
+ */
+public record UncontrolledBehavior(String what, String remedy, Throwable culprit, boolean exceedsLimit) {
+    private static final int MAX_LINES = 200;
+
+    public UncontrolledBehavior {
+        culprit = UnreadableException.unlessReadable(culprit);
+    }
+
+    /** Describes code that needs something that Heddle does not simulate. */
+    public UncontrolledBehavior(String what, String remedy, Throwable culprit) {
+        this(what, remedy, culprit, false);
+    }
+
+    /** Describes code that has used too much time, memory or steps. */
+    public static UncontrolledBehavior overLimit(String what, String remedy, Throwable culprit) {
+        return new UncontrolledBehavior(what, remedy, culprit, true);
+    }
+
+    /** The stack of a thread that does not return. */
+    public static final class HangingThread extends Throwable {
+        private static final long serialVersionUID = 1L;
+
+        public HangingThread(Thread thread) {
+            setStackTrace(thread.getStackTrace());
+        }
+
+        @Override
+        public String toString() {
+            return "the thread that hangs";
+        }
+    }
+
+    /** Returns true if a thread is still running the code that is to blame. */
+    public boolean hangs() {
+        return culprit instanceof HangingThread;
+    }
+
+    /** Returns the stack trace of the behavior, one frame a line. */
+    public List<String> stack() {
+        List<String> lines = new ArrayList<>();
+        for (Throwable t = culprit; t != null && lines.size() < MAX_LINES; t = t.getCause()) {
+            lines.add((t == culprit ? "" : "caused by ") + t);
+            Stream.of(t.getStackTrace()).forEach(frame -> lines.add("  at " + frame));
+        }
+        return lines;
+    }
+
+    /** Returns the fix and the stack trace, indented to follow a line with {@link #what}. */
+    public List<String> details() {
+        return Stream.concat(Stream.of("fix: " + remedy), stack().stream()).map(line -> "  " + line).toList();
+    }
+
+    /** Describes a step that sends in an endless loop. */
+    public static UncontrolledBehavior endless(String last, int count) {
+        String what = "one step created " + count + " messages, timers and tasks; the last one is " + last;
+        return overLimit(what, "make the handler return: it creates them in an endless loop", new Throwable(what));
+    }
+
+    /** Describes an actor that unstashes in an endless loop. */
+    public static UncontrolledBehavior endlessStash(String actor, int count, Failure first) {
+        String what = actor + " handled " + count + " stashed or replayed messages in one step"
+                + (first == null ? "" : "; the first exception was " + first.cause());
+        return overLimit(
+                what,
+                "do not stash the same message endlessly; note that a restart unstashes all messages",
+                first == null ? new Throwable(what) : first.cause());
+    }
+}

@@ -1,0 +1,10 @@
+package dev.heddle.harness.failure;
+
+/** Thrown if a text is not a command of the target. The message is shown to the user. */
+public final class UnknownCommandException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    public UnknownCommandException(IllegalArgumentException refusal) {
+        super(refusal.getMessage(), refusal);
+    }
+}

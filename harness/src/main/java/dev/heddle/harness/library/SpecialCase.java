@@ -1,0 +1,81 @@
+package dev.heddle.harness.library;
+
+/**
+ * The table of all classes that Heddle treats in a special way because of their names, each group with its reason. A
+ * name stands for all classes that begin with it. A name that begins with {@code *} may occur anywhere, because the
+ * library is often relocated.
+ */
+public enum SpecialCase {
+
+    // ---- whose code it is ----
+
+    /** Runtimes and test frameworks. A place in their code says nothing about the application. */
+    NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
+            "org.junit.", "org.scalatest.", "munit.", "org.aspectj."),
+    /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
+    SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
+            "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit."),
+    /** Heddle's classes that link to the application's libraries. The application's loader must define them. */
+    LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
+            "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),
+
+    // ---- class loading ----
+
+    /** The packages of the JDK. Some have extensions in jars, so the class path is asked second. */
+    PLATFORM("java.", "javax.", "jdk.", "sun.", "com.sun.", "org.w3c.dom.", "org.xml.sax.", "org.ietf.jgss."),
+    /** The actor libraries and the libraries in their signatures. Heddle's own copies are not woven. */
+    ACTOR_RUNTIME("akka.", "org.apache.pekko.", "scala.", "com.typesafe.config."),
+    /** Libraries that Heddle uses itself. An application that looks for them must not find Heddle's copies. */
+    HIDDEN("ch.qos.logback.", "picocli.", "org.jline.", "org.objectweb.", "org.aspectj.", "net.bytebuddy."),
+    /** Byte Buddy looks for its agent in the JVM's own system class loader, so it must not get the application's. */
+    NEEDS_SYSTEM_LOADER("*bytebuddy."),
+
+    // ---- static state ----
+
+    /** Runtimes and tools that keep nothing of an application in their static fields, or cannot start twice. */
+    STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.slf4j.", "org.mockito.", "net.bytebuddy.",
+            "org.objenesis.", "ch.qos.logback.", "org.apache.logging.", "org.aspectj."),
+    /** The exceptions to that, whose state an application can change: Scala's generator can be given a seed. */
+    STATICS_OF_EACH_PROCESS("scala.util.Random$"),
+    /** H2 keeps its databases in static fields. All nodes share these if a scenario has an {@code H2Database}. */
+    EMBEDDED_DATABASE("org.h2."),
+    /** Classes whose objects never change, although some of their fields are not final. */
+    IMMUTABLE("java.lang.invoke.", "java.lang.reflect.", "java.lang.Class", "java.lang.Module", "java.math.",
+            "java.net.URI", "java.nio.charset.", "java.text.DecimalFormatSymbols", "java.time.",
+            "java.util.Collections$Empty", "java.util.Locale", "java.util.regex.Pattern", "jdk.internal.misc.Unsafe",
+            "sun.misc.Unsafe", "sun.nio.cs.", "com.typesafe.config.", "scala.concurrent.duration.",
+            "scala.util.matching.", "dev.heddle.api.akka.ActorSpec", "dev.heddle.api.pekko.ActorSpec",
+            "dev.heddle.harness.", "dev.heddle.invariants."),
+    /** Collections that assign their fields and arrays only while they are built. */
+    IMMUTABLE_COLLECTION("java.util.ImmutableCollections$", "scala.collection.immutable."),
+    /** Guice names classes by the hashes of these objects. New hashes in each execution would fill the memory. */
+    HASHED_WITHOUT_SEED("com.google.inject.internal.aop."),
+
+    // ---- threads and the outside ----
+
+    /** Classes that are made for several threads, so that code can be preempted before each call to them. */
+    CONCURRENT("java.util.concurrent.", "scala.concurrent.", "scala.collection.concurrent."),
+    /** The classes among these that only describe a time. */
+    TIME_VALUE("java.util.concurrent.TimeUnit", "scala.concurrent.duration."),
+    /** Classes whose objects the actors of one node may share through a message. */
+    THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),
+    /** Netty uses the JDK's sockets if its native code is missing, so it is told that instead of being refused. */
+    WITHOUT_NATIVE_CODE("*.netty");
+
+    private final String[] names;
+
+    SpecialCase(String... names) {
+        this.names = names;
+    }
+
+    /** Returns true if the case applies to a class, whose name may have dots or slashes. */
+    public boolean appliesTo(String className) {
+        String dotted = className.replace('/', '.');
+        for (String name : names) {
+            if (name.charAt(0) == '*' ? dotted.contains(name.substring(1)) : dotted.startsWith(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,2 @@
+/** The special cases for libraries, in one table. */
+package dev.heddle.harness.library;

@@ -1,0 +1,115 @@
+package dev.heddle.harness.log;
+
+import dev.heddle.harness.schedule.StableText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** The lines that the application logs and prints in a step. They are kept only while an execution is recorded. */
+public final class ApplicationLog {
+    private static final int MAX_LINES = 1_000;
+    private static final int MAX_TEXT = 10_000;
+    private static final int MAX_RECENT = 2_000;
+    private static volatile Supplier<ApplicationLog> ofThread = () -> null;
+
+    private final List<LogLine> lines = new ArrayList<>();
+    private final StringBuilder unfinished = new StringBuilder();
+    private final StringBuilder recent = new StringBuilder();
+    private Supplier<?> source = () -> null;
+    private boolean recording;
+
+    /** Sets the function behind {@link #current}. */
+    public static void locateBy(Supplier<ApplicationLog> function) {
+        ofThread = function;
+    }
+
+    /** Returns the log of the calling thread, or null if the thread is not running application code. */
+    public static ApplicationLog current() {
+        return ofThread.get();
+    }
+
+    /** Sets the function that returns the running actor. */
+    public void source(Supplier<?> running) {
+        source = running;
+    }
+
+    /** Starts or stops recording lines. */
+    public void record(boolean on) {
+        recording = on;
+        recent.setLength(0);
+        clear();
+    }
+
+    /** Returns false if lines are ignored, so that their text need not be created. */
+    public boolean recording() {
+        return recording;
+    }
+
+    public void nextStep() {
+        if (recording) {
+            clear();
+        }
+    }
+
+    private void clear() {
+        lines.clear();
+        unfinished.setLength(0);
+    }
+
+    /** @param cause an exception that was logged, or null */
+    public void add(String level, String text, Throwable cause) {
+        String line = cause == null ? text : text + ": " + StableText.of((Object) cause);
+        if (level.equals("ERROR")) {
+            remember(line + "\n");
+        }
+        addFrom(source.get(), level, line);
+    }
+
+    /** @param actor the source of the line, whose text is its name, or null for the system */
+    public void addFrom(Object actor, String level, String text) {
+        if (recording && lines.size() < MAX_LINES) {
+            String stable = StableText.of(text);
+            lines.add(new LogLine(actor == null ? "system" : actor.toString(), level, stable.length() <= MAX_TEXT
+                    ? stable
+                    : stable.substring(0, MAX_TEXT) + "… (length " + stable.length() + ")"));
+        }
+    }
+
+    /** Keeps printed text or a logged error, even if no lines are recorded. It may explain why a process ends. */
+    public void remember(String text) {
+        if (!text.startsWith("\tat ")) {
+            recent.append(text, 0, Math.min(text.length(), MAX_RECENT));
+        }
+        if (recent.length() > 4 * MAX_RECENT) {
+            recent.delete(0, recent.length() - 2 * MAX_RECENT);
+        }
+    }
+
+    /** Returns the last lines that were {@linkplain #remember remembered} in this execution, without stack frames. */
+    public List<String> recent() {
+        return recent.toString().lines().map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
+    }
+
+    /** Adds printed text, line by line. Breaks a line that grows too long. */
+    public void print(String level, String text) {
+        if (recording) {
+            unfinished.append(text);
+            for (int end = unfinished.indexOf("\n"); end >= 0; end = unfinished.indexOf("\n")) {
+                add(level, unfinished.substring(0, end).stripTrailing(), null);
+                unfinished.delete(0, end + 1);
+            }
+            if (unfinished.length() >= MAX_TEXT) {
+                print(level, "\n");
+            }
+        }
+    }
+
+    /** Returns the lines of the current step. */
+    public List<LogLine> lines() {
+        if (!unfinished.isEmpty()) {
+            print("OUT", "\n");
+        }
+        return List.copyOf(lines);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.heddle.harness.log;
+
+/**
+ * A line that the application logged or printed.
+ *
+ * @param source the name of the actor that wrote the line, such as {@code n1/worker}
+ * @param level a level such as {@code INFO}, or {@code OUT} and {@code ERR} for printed text
+ */
+public record LogLine(String source, String level, String text) {
+    /** The level of a line with the stack of a deadlocked thread: its frames, the innermost first. */
+    public static final String STACK = "STACK";
+    /** The level of a line about something that the code of a test does, such as a send. */
+    public static final String ACTION = "ACTION";
+
+    /** The level of a line with the simple name of an exception that the code of a test has caught. */
+    public static final String CAUGHT = "CAUGHT";
+
+    /** The text between an {@link #ACTION} and its source line. */
+    public static final String AT = " @ ";
+
+    /** The text between two frames of a {@link #STACK}. */
+    public static final String CALLED_BY = " < ";
+}

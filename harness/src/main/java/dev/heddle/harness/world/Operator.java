@@ -1,0 +1,100 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.disk.DiskPoint;
+import java.util.function.Consumer;
+
+/** The changes that come from outside the system under test: starts, crashes, commands, and faults within a step. */
+public final class Operator {
+
+    /** The number of nodes that were started before any client sent a command, or were added by a scale-out. */
+    int startedFirst;
+
+    private final World world;
+
+    Operator(World world) {
+        this.world = world;
+    }
+
+    /** Boots or recovers a node. */
+    public void start(Node node) {
+        if (node.incarnation() == 0) {
+            world.context.countDelivery(false);
+            startedFirst += world.clients.events().isEmpty() || node.reserved() ? 1 : 0;
+        }
+        world.nodes.up(node, world.seed());
+        world.network().refresh();
+        world.context.begin(node.endpoint(), null);
+        world.system.start(node);
+        world.context.end();
+    }
+
+    public void crash(Node node) {
+        world.nodes.down(node);
+        stopCrashed(node);
+    }
+
+    /**
+     * Crashes the receiver of {@code next} if its handler reaches the crash point in the current step.
+     *
+     * @param happened called at the end of the step, with true if the node crashed
+     */
+    public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
+        Node node = next.receiver().node();
+        node.disk().losePowerAt(point, () -> {
+            world.failures.faultHappened();
+            world.nodes.down(node);
+        });
+        world.threads().atEndOfStep(() -> {
+            node.disk().keepPower();
+            happened.accept(!node.up());
+            if (!node.up()) {
+                stopCrashed(node);
+            }
+        });
+    }
+
+    /**
+     * Throws an exception instead of running the next handler within the current step.
+     *
+     * @param happened called at the end of the step, with true if the exception was thrown
+     */
+    public void throwInHandler(Consumer<Boolean> happened) {
+        world.failures.inject();
+        world.threads().atEndOfStep(() -> happened.accept(!world.failures.withdraw()));
+    }
+
+    /** Replaces a pending message by another one. */
+    public void corrupt(Message message, Message other) {
+        world.pendingEvents.replace(message, other);
+    }
+
+    private void stopCrashed(Node node) {
+        world.system.abandon(node);
+        world.context.acted(node);
+        world.pendingEvents.crashed(node);
+        world.system.stop(node);
+        node.handle(null);
+    }
+
+    /** Returns true if clients send this command to a node. */
+    public boolean accepts(Node node, String command) {
+        return world.system.accepts(node, command);
+    }
+
+    /** Sends a client's command. */
+    public void command(Endpoint client, Node node, String text) {
+        if (!node.up()) {
+            world.failures.faultHappened();
+        }
+        world.pendingEvents.add(world.clients.invoked(client, node, text, world.system));
+    }
+
+    /** Duplicates a message, even if its sender has crashed. */
+    public void duplicate(Message message) {
+        world.pendingEvents.add(world.clients.duplicated(message));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.heddle.harness.delivery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.RandomDeviations;
+import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.toy.ToyTask;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The fixed order, and the deviations from it. */
+class DeviationsTest {
+    /** Submits tasks with these names, and returns the order in which they run. */
+    private static List<String> order(Consumer<World> prepare, String... names) {
+        Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
+        bench.world.deviations().enable();
+        bench.boot();
+        prepare.accept(bench.world);
+        List<String> ran = new ArrayList<>();
+        for (String name : names) {
+            bench.world.port().submit(new ToyTask(bench.at("n1"), name, () -> ran.add(name)));
+        }
+        bench.world.endStep();
+        while (bench.world.time().next() != null) {
+            bench.world.apply(bench.world.time().next());
+        }
+        return ran;
+    }
+
+    @Test
+    void stepsRunAsTheyBecomeReadyButAThreadGoesOnLater() {
+        assertEquals(List.of("a", "b", "resume"), order(world -> {}, "resume", "a", "b"));
+    }
+
+    @Test
+    void aPostponementMovesOnlyTheStepThatItNames() {
+        Postpone second = (Postpone) Faults.VOCABULARY.parse("postpone n1 a #2 by 5us");
+        assertEquals(List.of("a 1", "a 3", "b", "a 2"), order(world -> world.apply(second), "a 1", "a 2", "a 3", "b"));
+    }
+
+    @Test
+    void theDeviationsOfASearchRepeatItsOrder() {
+        String[] names = {"a", "b", "c", "a again", "resume", "d"};
+        Set<List<String>> orders = new HashSet<>();
+        for (long seed = 0; seed < 30; seed++) {
+            long own = seed;
+            List<World> searched = new ArrayList<>();
+            List<String> found = order(world -> {
+                searched.add(world);
+                world.deviations().search(new RandomDeviations(world, own, () -> 0));
+            }, names);
+            List<Event> chosen = searched.get(0).deviations().chosen();
+            assertEquals(found, order(world -> chosen.forEach(
+                    event -> world.apply((Action) Faults.VOCABULARY.parse(event.line()))), names));
+            orders.add(found);
+        }
+        assertTrue(orders.size() > 5, orders.toString());
+    }
+
+    @Test
+    void aPostponementNeedsItsLength() {
+        assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse("postpone n1 a #2 by 5ms"));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.heddle.invariants;
+
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.invariant.Violation;
+import java.util.List;
+
+/**
+ * Checks that no message is lost for the given reason. Dead letters and unhandled messages count only until the first
+ * fault, because a correct system may lose messages to a crashed node.
+ */
+record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
+    @Override
+    public EventMonitor newMonitor() {
+        return new LossMonitor();
+    }
+
+    @Override
+    public String needs() {
+        return "an actor that persists an event or a state";
+    }
+
+    private final class LossMonitor implements EventMonitor {
+        private boolean persisted;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            for (LostMessage message : cluster.lostMessages()) {
+                if (message.reason() == reason) {
+                    return violation(message);
+                }
+            }
+            return null;
+        }
+
+        @Override
+        public Violation atEnd(Cluster cluster, boolean fair) {
+            persisted = cluster.hasPersisted();
+            return null;
+        }
+
+        @Override
+        public boolean judged() {
+            return persisted || reason != LostMessage.Reason.ANSWERED_EARLY;
+        }
+    }
+
+    private Violation violation(LostMessage message) {
+        String text = Text.line(message.text());
+        return Violation.of(id, List.of(message.node()), switch (reason) {
+            case UNHANDLED -> message.receiver() + " does not handle " + text;
+            case DEAD_LETTER ->
+                message.node() + " sent " + text + " to " + message.receiver() + ", which is not running";
+            case ANSWERED_EARLY -> message.node() + " answered " + message.receiver() + ", but \"" + text
+                    + "\" was lost before it was stored";
+        });
+    }
+}

@@ -1,0 +1,103 @@
+package dev.heddle.invariants;
+
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.strategy.Workload;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Detects a client that still waits for an answer after the system has run fairly and without faults.
+ *
+ * <p>Checked only at the fair end of an execution. If the scenario has a probe, at least one of the probes sent must be
+ * answered as promised. Without a probe, every command must be answered, provided that no fault has happened since the
+ * execution began: then no command can have been lost.
+ *
+ * <p>There are no false alarms for a target that makes this promise. Probes are sent when all nodes are up and
+ * connected, no later message is lost, and the run lasts as long as the target claims to need. Commands that a crash, a
+ * partition or a drop may have lost need no answer. A run that is still busy at its limit of deliveries is not judged.
+ *
+ * @param progress accepts the answers that count as progress. An error never counts as the answer to a probe.
+ * @param despiteProbe true if every command of an execution without faults needs an answer even if there is a probe
+ */
+record NoProgress(Predicate<String> progress, boolean despiteProbe) implements Invariant {
+    static final String ID = "no-progress";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return new ProgressMonitor();
+    }
+
+    @Override
+    public String needs() {
+        return LivenessMonitor.FAIR_END + ", and either a probe (Property.answersAgain), or no faults and an answer"
+                + " that is not an error";
+    }
+
+    private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
+        private final List<ClientEvent> operations = new ArrayList<>();
+        private final BitSet answered = new BitSet();
+        /** The last answer to a probe that was an error, or null. */
+        private String refusal;
+        private int seen;
+        private boolean probed;
+        private boolean probeAnswered;
+        private boolean served;
+        private boolean applies;
+
+        @Override
+        public boolean judged() {
+            return super.judged() && applies;
+        }
+
+        @Override
+        public Violation unmet(Cluster cluster) {
+            List<ClientEvent> events = cluster.clients();
+            while (seen < events.size()) {
+                take(events.get(seen++));
+            }
+            applies = probed || cluster.faultFree() && served;
+            int waiting = answered.nextClearBit(0);
+            if (probed && !probeAnswered) {
+                return Violation.of(ID, List.of(), "after faults have stopped, no node answers as promised to "
+                        + operations.get(operations.size() - 1).text()
+                        + (refusal == null ? "" : "; the last answer is " + Text.line(refusal)));
+            } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
+                return null;
+            }
+            ClientEvent asked = operations.get(waiting);
+            String node = cluster.name(asked.node());
+            return Violation.of(ID, List.of(node), asked.client() + " sent " + Text.line(asked.text()) + " to " + node
+                    + " and was not answered as promised, although no fault happened");
+        }
+
+        private void take(ClientEvent event) {
+            boolean probe = event.client().equals(Workload.PROBER);
+            if (event instanceof ClientEvent.Invoked) {
+                probed |= probe;
+                if (event.operation() == operations.size()) {
+                    operations.add(event);
+                    // Only one of the probes needs an answer.
+                    answered.set(event.operation(), probe);
+                }
+            } else if (progress.test(event.text())) {
+                boolean error = ((ClientEvent.Answered) event).error();
+                answered.set(event.operation());
+                served |= !error;
+                refusal = probe && error ? event.text() : refusal;
+                probeAnswered |= probe && !error;
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.heddle.invariants;
+
+import dev.heddle.harness.failure.MissingClass;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.World;
+import java.util.List;
+
+/**
+ * No uncaught exception: no exception leaves an actor's handler.
+ *
+ * <p>The engine decides which exceptions count ({@link Cluster#failure()}); injected ones do not. A violation is
+ * identified by the exception's class and by its top frame in the application, if it has one. An exception wrapped in
+ * others is identified by the first in the chain of causes that has such a frame, or else by the last cause. Everything
+ * else varies between runs or with unrelated changes of the code: line numbers, numbers in generated names, the depth
+ * of an overflowing stack, and the stack of exceptions that the JVM throws from optimized code.
+ */
+final class NoUncaughtException implements Invariant {
+    static final String ID = "no-uncaught-exception";
+    private static final int MAX_CAUSES = 16;
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public boolean builtIn() {
+        return true;
+    }
+
+    @Override
+    public EventMonitor newMonitor() {
+        return (cluster, acted) -> check(cluster);
+    }
+
+    private static Violation check(Cluster cluster) {
+        Failure failure = cluster.failure();
+        return failure == null ? null : violation(cluster.name(failure.node()), failure);
+    }
+
+    private static Violation violation(String node, Failure failure) {
+        Throwable thrown = failure.cause();
+        Throwable origin = origin(thrown);
+        String frame = topFrame(origin);
+        // The error of a class initializer has no message of its own.
+        Throwable reason = origin instanceof ExceptionInInitializerError && origin.getCause() != null
+                ? origin.getCause()
+                : origin;
+        String wrapped = reason == thrown ? "" : ", caused by " + StableText.of(reason);
+        String detail = MissingClass.of(origin)
+                .map(missing -> MissingClass.explain(failure.actor(), missing))
+                .orElseGet(() -> Text.line(failure.actor() + " threw " + StableText.of(thrown) + wrapped)
+                        + (frame == null ? "" : " in " + frame)
+                        + (isWithoutStack(origin) ? " (without its stack)" : "")
+                        + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
+        return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail);
+    }
+
+    /**
+     * Returns the class to report. If a class initializer fails, only the first use of the class throws {@code
+     * ExceptionInInitializerError}; later uses throw {@code NoClassDefFoundError}.
+     */
+    private static String className(Throwable thrown) {
+        return thrown instanceof NoClassDefFoundError && thrown.getCause() instanceof ExceptionInInitializerError
+                ? ExceptionInInitializerError.class.getName()
+                : thrown.getClass().getName();
+    }
+
+    private static String place(Throwable origin, String frame) {
+        if (origin instanceof VirtualMachineError) {
+            return "";
+        } else if (isWithoutStack(origin)) {
+            return Violation.NOWHERE;
+        }
+        return frame == null ? "" : "@" + frame;
+    }
+
+    private static boolean isWithoutStack(Throwable thrown) {
+        return thrown.getStackTrace().length == 0;
+    }
+
+    /** Returns the first exception in the chain of causes with a frame in the application, or the last cause. */
+    private static Throwable origin(Throwable thrown) {
+        Throwable last = thrown;
+        for (int i = 0; i < MAX_CAUSES; i++) {
+            if (topFrame(last) != null || last.getCause() == null) {
+                return last;
+            }
+            last = last.getCause();
+        }
+        return last;
+    }
+
+    /**
+     * Returns the top application frame as class and method, or null. The search stops at the engine and at a library's
+     * class initializer, whose caller is whichever code happened to need the class first.
+     */
+    private static String topFrame(Throwable thrown) {
+        for (StackTraceElement frame : thrown.getStackTrace()) {
+            String type = frame.getClassName();
+            if (ApplicationCode.contains(type)) {
+                return Text.line(type) + "." + withoutNumbers(frame.getMethodName());
+            } else if (type.equals(World.class.getName()) || frame.getMethodName().equals("<clinit>")) {
+                return null;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Returns {@code handle} for {@code lambda$handle$3}, {@code lambda$handle$8d727ee8$1} (a serializable lambda),
+     * {@code $anonfun$handle$3} and {@code handle_aroundBody2}.
+     */
+    private static String withoutNumbers(String method) {
+        return method.replaceFirst("^(?:lambda|\\$anonfun)\\$(.+?)(?:\\$[0-9a-f]{1,8})?\\$\\d+$", "$1")
+                .replaceFirst("_aroundBody\\d+$", "");
+    }
+}

@@ -1,0 +1,31 @@
+package dev.heddle.invariants.linearizability;
+
+import dev.heddle.harness.failure.HookError;
+import java.util.function.Predicate;
+
+/**
+ * The specification of the data and the commands that are known to be reads.
+ *
+ * @param reads accepts the commands that never change the state
+ * @param <S> the state of the data
+ */
+record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
+    /** Returns a model without known reads. */
+    static <S> Model<S> of(SequentialSpec<S> spec) {
+        return new Model<>(spec, command -> false);
+    }
+
+    /** Returns the state after an operation, or null if the answer is wrong in this state. */
+    S step(S state, String command, String answer) {
+        S after = spec.step(state, command, answer);
+        if (after != null && reads.test(command) && !after.equals(state)) {
+            throw HookError.wrong("Linearizability.withReads", "takes '" + command
+                    + "' for a read, but in the model it changes " + state + " to " + after);
+        }
+        return after;
+    }
+
+    boolean isRead(Operation operation) {
+        return reads.test(operation.command());
+    }
+}

@@ -1,0 +1,150 @@
+package dev.heddle.jvm.agent;
+
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.schedule.BareHashes;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.IdentityHashes;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.PoolCalls;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.WaitCalls;
+import dev.heddle.jvm.machine.ClockCalls;
+import dev.heddle.jvm.machine.CollectorCalls;
+import dev.heddle.jvm.machine.FileCalls;
+import dev.heddle.jvm.machine.GeneratedClasses;
+import dev.heddle.jvm.machine.LoadingCalls;
+import dev.heddle.jvm.machine.OutsideCalls;
+import dev.heddle.jvm.machine.RandomCalls;
+import dev.heddle.jvm.machine.SettingCalls;
+import dev.heddle.jvm.machine.SocketCalls;
+import dev.heddle.jvm.machine.StaticCalls;
+import dev.heddle.jvm.rewriting.Handlers;
+import dev.heddle.jvm.rewriting.JdkRewriter;
+import java.lang.instrument.Instrumentation;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import net.bytebuddy.agent.ByteBuddyAgent;
+
+/**
+ * The agent that rewrites the JDK's classes, once for each JVM. The JVM calls this class if Heddle's jar is its agent.
+ */
+public final class Agent {
+    /** All methods that rewritten code calls. */
+    public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
+            ClockCalls.class, CollectorCalls.class, FileCalls.class, GeneratedClasses.class, IdentityHashes.class,
+            LoadingCalls.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class, SettingCalls.class,
+            SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
+
+    private static Instrumentation jvm;
+
+    /** The reason why the installation has failed, or null. A second attempt would find a half rewritten JDK. */
+    private static IllegalStateException failure;
+
+    private Agent() {}
+
+    /** Called by the JVM for the option {@code -javaagent}. */
+    public static void premain(String options, Instrumentation instrumentation) {
+        agentmain(options, instrumentation);
+    }
+
+    /** Called by the JVM for {@code java -jar heddle.jar}. */
+    public static synchronized void agentmain(String options, Instrumentation instrumentation) {
+        jvm = instrumentation;
+        shareWithMockito();
+    }
+
+    /**
+     * Rewrites the JDK's classes, unless that has been done. Attaches to the JVM if it was started without the agent.
+     *
+     * @throws IllegalStateException if the classes cannot be rewritten; the message tells the user what to do
+     */
+    public static synchronized void install() {
+        if (!JdkRewriter.isInstalled() && failure == null) {
+            try {
+                rewriteJdk();
+            } catch (IllegalStateException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        JdkRewriter.requireInstalled();
+    }
+
+    private static void rewriteJdk() {
+        if (jvm == null) {
+            agentmain("", attach());
+        }
+        Set<Module> heddle = Set.of(Agent.class.getModule());
+        jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
+                Map.of("java.lang", heddle), Set.of(), Map.of());
+        findFields();
+        loadWhatClassLoadingCalls();
+        JdkRewriter.install(jvm, HANDLERS);
+        ApplicationLog.locateBy(Carrier::log);
+        BareHashes.readBy(IdentityHashes::existing);
+    }
+
+    /** Gives the instrumentation to Byte Buddy's own installer, which Mockito asks before it attaches an agent. */
+    private static void shareWithMockito() {
+        try {
+            // The name is built at run time, because the build relocates Heddle's copy, and all names of it.
+            ClassLoader.getSystemClassLoader().loadClass(String.join(".", "net", "bytebuddy", "agent", "Installer"))
+                    .getMethod("premain", String.class, Instrumentation.class).invoke(null, "", jvm);
+        } catch (ReflectiveOperationException absent) {
+            // Mockito then attaches its own agent, which only takes longer.
+        }
+    }
+
+    private static Instrumentation attach() {
+        try {
+            return ByteBuddyAgent.install();
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException("cannot attach Heddle's agent to this JVM (" + e.getMessage()
+                    + "); use a JDK instead of a JRE, and remove -XX:+DisableAttachMechanism", e);
+        }
+    }
+
+    /** Initializes the classes that look up fields of the JDK, so that a missing field is noticed at once. */
+    private static void findFields() {
+        try {
+            SimulatedJvm.findFields();
+            initialize(RandomCalls.class);
+        } catch (ExceptionInInitializerError e) {
+            throw e.getCause() instanceof IllegalStateException missing ? missing : new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * Loads the classes of the handlers that run during class loading. Class loaders hash objects and take locks, so
+     * these handlers must not need a class loader in turn.
+     */
+    private static void loadWhatClassLoadingCalls() {
+        IdentityHashes.beforeHashCode(new Object());
+        IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
+        Instructions.enterMonitor(new Object());
+        Instructions.caught(new Error());
+        LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
+        WaitCalls.unpark(null, null);
+        ClockCalls.nanoTime();
+        FileCalls.hasOwnFiles();
+        SettingCalls.hasLocale();
+        initialize(SpecialCase.class, SimulatedThread.class, SimulatedJvm.class);
+    }
+
+    private static void initialize(Class<?>... types) {
+        try {
+            for (Class<?> type : types) {
+                MethodHandles.lookup().ensureInitialized(type);
+            }
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.heddle.jvm.agent;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+
+/**
+ * The jar that starts the {@link Agent} in a child JVM. Without the jar, the JVM has to attach the agent later, which
+ * is slower and prints a warning.
+ */
+public final class AgentJar {
+    private AgentJar() {}
+
+    /**
+     * Writes the jar, and returns the flag that loads it. The jar holds only a manifest, because the child has Heddle
+     * on its class path, possibly as a folder.
+     */
+    public static String flag(Path file) throws IOException {
+        Manifest manifest = new Manifest();
+        Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.putValue("Premain-Class", Agent.class.getName());
+        attributes.putValue("Can-Retransform-Classes", "true");
+        new JarOutputStream(Files.newOutputStream(file), manifest).close();
+        return "-javaagent:" + file.toAbsolutePath();
+    }
+}

@@ -1,0 +1,2 @@
+/** The files of a node. */
+package dev.heddle.jvm.files;

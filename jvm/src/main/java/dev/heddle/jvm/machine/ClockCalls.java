@@ -1,0 +1,61 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+/** The clocks. They show virtual time in a simulation. */
+public final class ClockCalls {
+    private ClockCalls() {}
+
+    @Intercept.Call(value = "java.lang.System.nanoTime", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static long polledNanoTime() {
+        poll();
+        return nanoTime();
+    }
+
+    /**
+     * Reads the clock without counting a poll for {@code Spinning}. The JDK makes some of its readings only until its
+     * caches are filled, so counting them would make executions differ.
+     */
+    @Intercept.Call(value = "java.lang.System.nanoTime", by = Intercept.Callers.JDK)
+    public static long nanoTime() {
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return System.nanoTime();
+        }
+        long wall = wallNanos(carrier);
+        Node node = ThreadCalls.runsNode() ? carrier.process().node() : null;
+        return node == null ? wall : node.monotonicNanos(carrier.process().jvm().port().nowNanos());
+    }
+
+    @Intercept.Call("java.lang.System.currentTimeMillis")
+    public static long currentTimeMillis() {
+        poll();
+        Carrier carrier = Carrier.current();
+        return carrier == null ? System.currentTimeMillis() : TimeUnit.NANOSECONDS.toMillis(wallNanos(carrier));
+    }
+
+    /** Returns the virtual time. All classes of {@code java.time} read the system clock through this method. */
+    @Intercept.Body("java.time.Clock.currentInstant")
+    public static Instant currentInstant() {
+        poll();
+        return Instant.ofEpochSecond(0, wallNanos(Carrier.current()));
+    }
+
+    private static long wallNanos(Carrier carrier) {
+        carrier.dependsOnProcess();
+        return carrier.process().wallNanos();
+    }
+
+    private static void poll() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.readsClock();
+        }
+    }
+}

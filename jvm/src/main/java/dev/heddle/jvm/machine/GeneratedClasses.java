@@ -1,0 +1,79 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.lang.invoke.MethodHandles;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.security.ProtectionDomain;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The classes that libraries such as Guice generate while they run. Each process generates them again, under the same
+ * names, but a class loader accepts a name only once. So a later process gets the class that the first process has
+ * defined.
+ */
+public final class GeneratedClasses {
+    private static final Map<ClassLoader, Map<ByteBuffer, Reference<Class<?>>>> DEFINED = new WeakHashMap<>();
+
+    private GeneratedClasses() {}
+
+    @FunctionalInterface
+    private interface Definer {
+        Object define() throws ReflectiveOperationException;
+    }
+
+    @Intercept.Body("java.lang.ClassLoader.defineClass")
+    public static Class<?> define(
+            ClassLoader loader, String name, byte[] bytes, int offset, int length, ProtectionDomain domain)
+            throws Throwable {
+        return once(loader, Arrays.copyOfRange(bytes, offset, offset + length), () -> {
+            Method original = ClassLoader.class.getDeclaredMethod(
+                    "defineClass", String.class, byte[].class, int.class, int.class, ProtectionDomain.class);
+            original.setAccessible(true);
+            return original.invoke(loader, name, bytes, offset, length, domain);
+        });
+    }
+
+    @Intercept.Body("java.lang.invoke.MethodHandles$Lookup.defineClass")
+    public static Class<?> define(MethodHandles.Lookup lookup, byte[] bytes) throws Throwable {
+        return once(lookup.lookupClass().getClassLoader(), bytes.clone(), () -> lookup.defineClass(bytes));
+    }
+
+    /**
+     * Defines a class, unless the loader already has a class with these bytes. Runs outside of the simulation, because
+     * only the first process defines the class, and that must not change its execution.
+     */
+    private static Class<?> once(ClassLoader loader, byte[] bytes, Definer definer) throws Throwable {
+        Object result = SimulatedJvm.outside(() -> {
+            try {
+                return knownOrNew(classesOf(loader), ByteBuffer.wrap(bytes), definer);
+            } catch (ReflectiveOperationException e) {
+                return e instanceof InvocationTargetException ? e.getCause() : e;
+            }
+        });
+        if (result instanceof Throwable thrown) {
+            throw thrown;
+        }
+        return (Class<?>) result;
+    }
+
+    private static synchronized Map<ByteBuffer, Reference<Class<?>>> classesOf(ClassLoader loader) {
+        return DEFINED.computeIfAbsent(loader, unknown -> new ConcurrentHashMap<>());
+    }
+
+    private static Class<?> knownOrNew(Map<ByteBuffer, Reference<Class<?>>> classes, ByteBuffer bytes, Definer definer)
+            throws ReflectiveOperationException {
+        if (!classes.containsKey(bytes)) {
+            // The loader keeps its classes, so the reference is not cleared while it is needed.
+            classes.put(bytes, new WeakReference<>((Class<?>) definer.define()));
+        }
+        return classes.get(bytes).get();
+    }
+}

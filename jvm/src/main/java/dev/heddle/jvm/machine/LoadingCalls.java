@@ -1,0 +1,86 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.Arrays;
+
+/**
+ * The JDK's class loaders. A class is loaded in whichever execution first needs it, so loading must not be part of any
+ * execution. Besides, a loader's locks and hashes would call handlers that may need that loader in turn.
+ */
+public final class LoadingCalls {
+    private LoadingCalls() {}
+
+    public static boolean isJdkLoader(ClassLoader loader) {
+        return Carrier.current() != null && loader.getClass().getClassLoader() == null;
+    }
+
+    @Intercept.Body(value = "java.lang.ClassLoader.loadClass", when = "isJdkLoader")
+    public static Class<?> load(ClassLoader loader, String name) throws ClassNotFoundException {
+        return loader instanceof URLClassLoader own && hasWovenCopy(own, name)
+                ? wovenCopy(own, name)
+                : Carrier.current().loadOutside(loader, name);
+    }
+
+    /**
+     * Returns true if the class path under test has the same bytes for a class as a loader of the application. Plugin
+     * systems load Akka through such a loader. If that loader defined the class, it would not be woven, and each
+     * process would have to load it again.
+     */
+    public static boolean hasWovenCopy(URLClassLoader loader, String name) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null) {
+            return false;
+        }
+        String resource = name.replace('.', '/') + ".class";
+        URL own = loader.findResource(resource);
+        URL woven = own == null ? null : thread.process().jvm().loader().getResource(resource);
+        boolean same = woven != null && Arrays.equals(read(own), read(woven));
+        if (!same && own != null && name.endsWith(".actor.ActorSystem")) {
+            throw thread.refuse("loaded " + name + " from " + own + ", which is not on the class path under test",
+                    "add that jar to the class path, in place of any other version of it");
+        }
+        return same;
+    }
+
+    private static byte[] read(URL resource) {
+        try (InputStream in = resource.openStream()) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + resource, e);
+        }
+    }
+
+    @Intercept.Body(value = "java.net.URLClassLoader.findClass", when = "hasWovenCopy")
+    public static Class<?> wovenCopy(URLClassLoader loader, String name) throws ClassNotFoundException {
+        return SimulatedProcess.current().jvm().loader().loadClass(name);
+    }
+
+    /** Returns the loader of the class path under test, which a real deployment has as its system class loader. */
+    @Intercept.Call(value = "java.lang.ClassLoader.getSystemClassLoader", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static ClassLoader systemLoader() {
+        Carrier carrier = Carrier.current();
+        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
+        return carrier == null || SpecialCase.NEEDS_SYSTEM_LOADER.appliesTo(caller.getName())
+                ? ClassLoader.getSystemClassLoader()
+                : carrier.process().jvm().loader();
+    }
+
+    @Intercept.Call(value = "java.lang.ClassLoader.getSystemResource", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static URL systemResource(String name) {
+        return systemLoader().getResource(name);
+    }
+
+    @Intercept.Call(value = "java.lang.ClassLoader.getSystemResourceAsStream", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static InputStream systemResourceAsStream(String name) {
+        return systemLoader().getResourceAsStream(name);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.locks.LockSupport;
+
+/** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
+public final class OutsideCalls {
+    private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
+
+    private OutsideCalls() {}
+
+    @Intercept.BeforeBody("sun.nio.fs.AbstractWatchService.<init>")
+    public static void beforeWatchService() {
+        if (Instructions.isSimulated()) {
+            throw Carrier.refusal("watched files, which Heddle does not simulate", "switch off the reloading of files");
+        }
+    }
+
+    /**
+     * Returns a standard input that nodes cannot read. The stream checks its caller on each read, because the
+     * application may keep it and pass it to other threads.
+     */
+    static InputStream guarded(InputStream real) {
+        return new FilterInputStream(real) {
+            @Override
+            public int read() throws IOException {
+                beforeInput();
+                return super.read();
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                beforeInput();
+                return super.read(bytes, offset, length);
+            }
+        };
+    }
+
+    /**
+     * Blocks a node that is a process forever, because its standard input stays empty. Refuses the read of any other
+     * node.
+     */
+    private static void beforeInput() {
+        if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasPeers()) {
+            throw Carrier.refusal("read the standard input",
+                    "start the application without the code that waits for a key");
+        }
+        while (ThreadCalls.runsNode()) {
+            LockSupport.park();
+            Thread.interrupted();
+        }
+    }
+
+    /**
+     * Refuses to start a process for a node. Observers may start one, because tools such as Mockito do so when they are
+     * first used.
+     */
+    @Intercept.BeforeBody("java.lang.ProcessBuilder.start")
+    public static void beforeProcess() {
+        if (ThreadCalls.runsNode()) {
+            throw Carrier.refusal("started a process", "put the command behind an interface, and answer from memory");
+        }
+    }
+
+    /** Refuses native code, unless its library can do without it. */
+    @Intercept.BeforeBody({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
+    public static void beforeNativeCode(Runtime runtime, Class<?> caller) {
+        if (Instructions.isSimulated() && SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName())) {
+            throw new UnsatisfiedLinkError("a simulation loads no native code");
+        } else if (ThreadCalls.runsNode() && !caller.getModule().isNamed()) {
+            throw Carrier.refusal("loaded native code, whose threads and clocks cannot be controlled",
+                    "configure the library to use its implementation in Java, or put it behind an interface");
+        }
+    }
+
+    @Intercept.BeforeBody("java.lang.Runtime.exit")
+    public static void beforeExit(Runtime runtime, int status) {
+        endProcess(status, true);
+    }
+
+    @Intercept.BeforeBody("java.lang.Runtime.halt")
+    public static void beforeHalt(Runtime runtime, int status) {
+        endProcess(status, false);
+    }
+
+    private static void endProcess(int status, boolean orderly) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && thread.process().exits(status, orderly)) {
+            throw new PowerLoss();
+        } else if (Instructions.isSimulated()) {
+            throw Carrier.refusal("tried to end the JVM", thread == null
+                    ? SAME_PROCESS
+                    : "stop the node's actor with getContext().stop(getSelf())");
+        }
+    }
+
+    /**
+     * Refuses to end the JVM outside of a simulation. Code under test also runs there, for example when a report calls
+     * {@code toString}.
+     */
+    @Intercept.BeforeCall(value = {"java.lang.System.exit", "java.lang.Runtime.exit", "java.lang.Runtime.halt",
+        "java.lang.System.setSecurityManager"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeEndOfHeddle() {
+        if (!Instructions.isSimulated()) {
+            throw Carrier.refusal("tried to end or restrict the JVM", SAME_PROCESS);
+        }
+    }
+
+    /** Ignores the hook. A crash runs no shutdown hooks, and Heddle's own process must not run them either. */
+    @Intercept.Body("java.lang.Runtime.addShutdownHook")
+    public static void addShutdownHook() {
+        // There is nothing to record.
+    }
+
+    @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy?",
+        "java.lang.Thread.stop?", "java.lang.Thread.suspend?", "java.lang.ThreadGroup.interrupt"})
+    public static void beforeChangeOfJvm() {
+        if (Instructions.isSimulated()) {
+            throw Carrier.refusal("changed the security settings of the JVM, or stopped threads by force",
+                    SAME_PROCESS);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TimeZone;
+import java.util.function.Consumer;
+
+/** The settings of a JVM that an application can change. In a simulation, each process has its own. */
+public final class SettingCalls {
+    private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
+
+    private SettingCalls() {}
+
+    /**
+     * Returns a setting of the calling process, or {@code unset}. An initializer that all processes share always gets
+     * {@code unset}, because it may keep the result.
+     */
+    private static <T> T get(String name, Class<T> type, T unset) {
+        Carrier carrier = Carrier.current();
+        Object value =
+                carrier == null || carrier.runsSharedInitializer() ? null : carrier.process().statics().setting(name);
+        if (value == null) {
+            return unset;
+        }
+        carrier.dependsOnProcess();
+        return type.cast(value);
+    }
+
+    private static void set(String name, Object value) {
+        StaticCalls.state().set(name, value);
+    }
+
+    @Intercept.Body("java.util.TimeZone.getDefaultRef")
+    public static TimeZone zone() {
+        return get("zone", TimeZone.class, UTC);
+    }
+
+    @Intercept.Body("java.util.TimeZone.setDefault")
+    public static void setZone(TimeZone zone) {
+        set("zone", zone == null ? UTC : zone.clone());
+    }
+
+    public static boolean hasLocale() {
+        return locale() != null;
+    }
+
+    @Intercept.Body(value = "java.util.Locale.getDefault", when = "hasLocale")
+    public static Locale locale() {
+        return get("locale", Locale.class, null);
+    }
+
+    public static boolean hasLocaleFor(Locale.Category category) {
+        return locale(category) != null;
+    }
+
+    @Intercept.Body(value = "java.util.Locale.getDefault", when = "hasLocaleFor")
+    public static Locale locale(Locale.Category category) {
+        return get(category.name(), Locale.class, null);
+    }
+
+    @Intercept.Body("java.util.Locale.setDefault")
+    public static void setLocale(Locale locale) {
+        setLocale(Locale.Category.DISPLAY, locale);
+        setLocale(Locale.Category.FORMAT, locale);
+        set("locale", locale);
+    }
+
+    @Intercept.Body("java.util.Locale.setDefault")
+    public static void setLocale(Locale.Category category, Locale locale) {
+        set(category.name(), Objects.requireNonNull(locale, "locale"));
+    }
+
+    @Intercept.Read(value = "java.lang.System.in", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static InputStream in(InputStream real) {
+        return get("in", InputStream.class, OutsideCalls.guarded(real));
+    }
+
+    @Intercept.Read(value = "java.lang.System.out", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static PrintStream out(PrintStream real) {
+        return get("out", PrintStream.class, real);
+    }
+
+    @Intercept.Read(value = "java.lang.System.err", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static PrintStream err(PrintStream real) {
+        return get("err", PrintStream.class, real);
+    }
+
+    @Intercept.Call(value = "java.lang.System.setIn", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void setIn(InputStream stream) {
+        setStream("in", stream, System::setIn);
+    }
+
+    @Intercept.Call(value = "java.lang.System.setOut", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void setOut(PrintStream stream) {
+        setStream("out", stream, System::setOut);
+    }
+
+    @Intercept.Call(value = "java.lang.System.setErr", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void setErr(PrintStream stream) {
+        setStream("err", stream, System::setErr);
+    }
+
+    private static <T> void setStream(String name, T stream, Consumer<T> real) {
+        if (Instructions.isSimulated()) {
+            set(name, stream);
+        } else {
+            real.accept(stream);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.WaitingThreads;
+import dev.heddle.jvm.net.SimulatedSockets;
+import dev.heddle.jvm.net.SocketOwner;
+import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.jvm.net.WaitQueue;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketImplFactory;
+import java.net.UnknownHostException;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.List;
+
+/** The interceptions that redirect the JDK's sockets and host names to the {@link TcpNetwork} of the simulation. */
+public final class SocketCalls {
+
+    private static final String LOCALHOST = "localhost";
+    private static final SimulatedSockets SOCKETS = new SimulatedSockets(SocketCalls::caller);
+
+    private SocketCalls() {}
+
+    private static SocketOwner caller() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (Carrier.current().runsSharedInitializer()) {
+            // A static initializer of Akka's test kit probes which addresses it can bind. It runs once for all
+            // executions, so it gets a network of its own.
+            SimulatedProcess observed = SimulatedProcess.current();
+            return new ProcessSockets(observed, new TcpNetwork(observed.jvm().port(), List.of()));
+        } else if (thread == null || thread.process().node() == null) {
+            throw Carrier.refusal("opened a socket outside of a node", "open it in the code of a node");
+        }
+        return new ProcessSockets(thread.process(), thread.process().jvm().tcp());
+    }
+
+    @Intercept.Body("java.nio.channels.spi.SelectorProvider.provider")
+    public static SelectorProvider selectorProvider() {
+        return SOCKETS;
+    }
+
+    @Intercept.Read({"java.net.Socket.factory", "java.net.ServerSocket.factory"})
+    public static SocketImplFactory socketFactory(SocketImplFactory real) {
+        return Instructions.isSimulated() ? SOCKETS : real;
+    }
+
+    /** Refuses the sockets that are not simulated. They would wait in native code. */
+    @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
+        "sun.nio.ch.UnixDomainSockets.socket", "java.net.InetAddress.isReachable",
+        "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
+    public static void beforeRealSocket() {
+        if (Instructions.isSimulated()) {
+            throw caller().refuse(SocketOwner.OTHER_SOCKET);
+        }
+    }
+
+    @Intercept.Body("java.net.InetAddress.getLocalHost")
+    public static InetAddress localHost() {
+        Carrier.current().dependsOnProcess();
+        SimulatedProcess process = SimulatedProcess.current();
+        // A test may mean a real server on its own host, and ports of loopback are checked for that.
+        return process.hasPeers() && !Carrier.current().runsSharedInitializer()
+                ? TcpNetwork.addressOf(process.node())
+                : InetAddress.getLoopbackAddress();
+    }
+
+    /** Resolves the names of nodes and services, without asking a name server. */
+    @Intercept.Body("java.net.InetAddress.getAllByName0")
+    public static InetAddress[] addresses(String host) throws UnknownHostException {
+        SimulatedProcess process = SimulatedProcess.current();
+        TcpNetwork network = process.jvm().tcp();
+        InetAddress address =
+                host.equalsIgnoreCase(LOCALHOST) ? InetAddress.getLoopbackAddress() : network.resolve(host);
+        if (address != null) {
+            return new InetAddress[] {address};
+        } else if (process.hasPeers() && ThreadCalls.runsNode()) {
+            process.expectPeer("looked up the host " + host + ", which is no node and no simulated service",
+                    () -> network.resolve(host) != null);
+        }
+        throw new UnknownHostException(host + ": no simulated node or service has this name");
+    }
+
+    @Intercept.Body("java.net.InetAddress.getHostFromNameService")
+    public static String hostName(InetAddress address) {
+        return address.equals(InetAddress.getLoopbackAddress()) ? LOCALHOST : address.getHostAddress();
+    }
+
+    private record ProcessSockets(SimulatedProcess process, TcpNetwork network) implements SocketOwner {
+
+        @Override
+        public Node node() {
+            return process.node();
+        }
+
+        @Override
+        public WaitQueue newWaitQueue() {
+            return new WaitingThreads();
+        }
+
+        @Override
+        public void unknown(InetSocketAddress address) {
+            process.expectPeer("connected to " + address.getHostString() + ":" + address.getPort()
+                    + ", where no node and no simulated service listens", () -> !network().mayBeReal(address));
+        }
+
+        @Override
+        public Error refuse(String action) {
+            return Carrier.refusal(action + ", which Heddle does not simulate",
+                    "put the connection behind an interface, and give the application an implementation that answers"
+                            + " from memory");
+        }
+    }
+}

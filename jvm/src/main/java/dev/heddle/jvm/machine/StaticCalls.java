@@ -1,0 +1,188 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.lang.management.ManagementFactory;
+import java.lang.management.PlatformManagedObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+
+/** The JDK's own static state, and the ways to reach the static fields of a class without naming it. */
+public final class StaticCalls {
+    private static final String FIELD = "java.lang.reflect.Field.";
+    private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";
+
+    private StaticCalls() {}
+
+    /** Returns the state of the calling thread's process, or null outside of a simulation. */
+    static StaticState state() {
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return null;
+        }
+        carrier.dependsOnProcess();
+        return carrier.process().statics();
+    }
+
+    @Intercept.Read("java.lang.System.props")
+    public static Properties properties(Properties real) {
+        SimulatedProcess process = SimulatedProcess.current();
+        return process == null ? real : process.statics().properties(real);
+    }
+
+    @Intercept.Body("java.lang.System.setProperties")
+    public static void setProperties(Properties properties) {
+        state().replace(properties);
+    }
+
+    /**
+     * Records that the calling code depends on the system properties of its process. Reads by the JDK itself are not
+     * recorded, because the JDK makes many of them only once.
+     */
+    @Intercept.BeforeCall(value = {"java.lang.System.getProperties", "java.lang.System.getProperty",
+        "java.lang.System.setProperty", "java.lang.System.clearProperty", "java.lang.Boolean.getBoolean",
+        "java.lang.Integer.getInteger", "java.lang.Long.getLong"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeProperties() {
+        state();
+    }
+
+    /** Returns the system properties, as the code under test would read them. */
+    public static Properties systemProperties() {
+        beforeProperties();
+        return System.getProperties();
+    }
+
+    public static boolean hasEnvironment() {
+        return state() != null && !Carrier.current().runsSharedInitializer()
+                && SimulatedProcess.current().environment() != null;
+    }
+
+    @Intercept.Body(value = "java.lang.System.getenv", when = "hasEnvironment")
+    public static Object environment(String name) {
+        return SimulatedProcess.current().environment().get(name);
+    }
+
+    @Intercept.Body(value = "java.lang.System.getenv", when = "hasEnvironment")
+    public static Object environment() {
+        return SimulatedProcess.current().environment();
+    }
+
+    @Intercept.Read("java.sql.DriverManager.registeredDrivers")
+    public static Object drivers(Object real) {
+        StaticState state = state();
+        return state == null ? real : state.value("drivers", CopyOnWriteArrayList::new);
+    }
+
+    /**
+     * Returns false until the process has looked for drivers. Each process looks for drivers when it first needs one.
+     */
+    @Intercept.Read("java.sql.DriverManager.driversInitialized")
+    public static boolean hasDrivers(boolean real) {
+        StaticState state = state();
+        // The JDK reads the field twice before it looks, once with and once without a lock.
+        return state == null ? real : state.next("driversInitialized") > 1;
+    }
+
+    /** Returns the process's own server, because all processes register their beans under the same names. */
+    @Intercept.Call(value = "java.lang.management.ManagementFactory.getPlatformMBeanServer",
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static MBeanServer beanServer() {
+        StaticState state = state();
+        return state == null
+                ? ManagementFactory.getPlatformMBeanServer()
+                : (MBeanServer) state.value("beans", () -> SimulatedJvm.outside(StaticCalls::newBeanServer));
+    }
+
+    private static MBeanServer newBeanServer() {
+        MBeanServer server = MBeanServerFactory.newMBeanServer();
+        for (PlatformManagedObject bean : List.of(
+                ManagementFactory.getRuntimeMXBean(), ManagementFactory.getOperatingSystemMXBean(),
+                ManagementFactory.getMemoryMXBean(), ManagementFactory.getThreadMXBean())) {
+            try {
+                server.registerMBean(bean, bean.getObjectName());
+            } catch (JMException e) {
+                throw new IllegalStateException("cannot register " + bean.getObjectName(), e);
+            }
+        }
+        return server;
+    }
+
+    @Intercept.Body("java.lang.Thread.nextThreadNum|java.lang.Thread$ThreadNumbering.next")
+    public static int threadNumber() {
+        return state().next("Thread");
+    }
+
+    @Intercept.Body("java.util.Timer.serialNumber")
+    public static int timerNumber() {
+        return state().next("Timer");
+    }
+
+    @Intercept.Body("java.util.concurrent.ForkJoinPool.getAndAddPoolIds")
+    public static int forkJoinPoolNumber() {
+        return state().next("ForkJoinPool");
+    }
+
+    @Intercept.Read("java.util.concurrent.Executors$DefaultThreadFactory.poolNumber")
+    public static Object poolNumber(Object real) {
+        StaticState state = state();
+        return state == null ? real : new AtomicInteger(1 + state.next("pool"));
+    }
+
+    @Intercept.BeforeCall(value = "java.lang.Class.forName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeForName(String name) {
+        beforeForName(name, true, Thread.currentThread().getContextClassLoader());
+    }
+
+    @Intercept.BeforeCall(value = "java.lang.Class.forName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeForName(String name, boolean initialize, ClassLoader loader) {
+        try {
+            if (initialize && name != null) {
+                Instructions.useStatics(Class.forName(name, false, loader));
+            }
+        } catch (ClassNotFoundException missing) {
+            // The original call reports it.
+        }
+    }
+
+    @Intercept.BeforeCall(value = {FIELD + "get", FIELD + "getBoolean", FIELD + "getByte", FIELD + "getChar",
+        FIELD + "getShort", FIELD + "getInt", FIELD + "getLong", FIELD + "getFloat", FIELD + "getDouble",
+        FIELD + "set", FIELD + "setBoolean", FIELD + "setByte", FIELD + "setChar", FIELD + "setShort",
+        FIELD + "setInt", FIELD + "setLong", FIELD + "setFloat", FIELD + "setDouble"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeAccess(Field field) {
+        if (field != null && Modifier.isStatic(field.getModifiers())) {
+            Instructions.useStatics(field.getDeclaringClass());
+        }
+    }
+
+    /**
+     * Loads the static fields of a class before a handle to them is created. Accesses through the handle are not
+     * intercepted, and see the values that were loaded last. So they are correct only directly after this call, or in
+     * the class itself.
+     */
+    @Intercept.BeforeCall(value = {LOOKUP + "findStaticVarHandle", LOOKUP + "findStaticGetter",
+        LOOKUP + "findStaticSetter", LOOKUP + "ensureInitialized", "sun.misc.Unsafe.ensureClassInitialized"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeHandle(Object lookup, Class<?> type) {
+        if (type != null) {
+            Instructions.useStatics(type);
+        }
+    }
+
+    @Intercept.BeforeCall(value = {LOOKUP + "unreflectVarHandle", LOOKUP + "unreflectGetter",
+        LOOKUP + "unreflectSetter", "sun.misc.Unsafe.staticFieldBase"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeHandle(Object lookup, Field field) {
+        beforeAccess(field);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.heddle.jvm.rewriting;
+
+import java.lang.invoke.MethodHandles;
+
+/** The methods of the JDK's internal {@code Unsafe} that Heddle needs. Available once the agent is installed. */
+public interface Memory {
+    Memory UNSAFE = Forwarding.toUnsafe(Memory.class, MethodHandles.lookup());
+
+    /**
+     * Returns the position of a field of the JDK in its objects.
+     *
+     * @throws IllegalStateException if this JDK has no such field
+     */
+    static long offset(Class<?> type, String field) {
+        try {
+            return UNSAFE.objectFieldOffset(type, field);
+        } catch (InternalError absent) {
+            throw JdkRewriter.lacks(type.getName() + "." + field);
+        }
+    }
+
+    long objectFieldOffset(Class<?> type, String field);
+
+    Object getReference(Object object, long offset);
+
+    void putReference(Object object, long offset, Object value);
+
+    long getLong(Object object, long offset);
+
+    boolean compareAndSetLong(Object object, long offset, long expected, long value);
+
+    void putBoolean(Object object, long offset, boolean value);
+
+    void park(boolean absolute, long time);
+
+    void unpark(Object thread);
+
+    Object allocateInstance(Class<?> type);
+}

@@ -1,0 +1,138 @@
+package dev.heddle.loading;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * The jars that are nested in {@code heddle.jar}, in folders below {@code META-INF/heddle/jars}. Classes can only be
+ * loaded from files, so the jars are unpacked into the cache, or into a temporary folder if there is no usable cache.
+ */
+public final class BundledJars {
+    /** The folder with akka-actor and its dependencies. */
+    public static final String AKKA = "akka";
+
+    private static final String ROOT = "META-INF/heddle/jars/";
+
+    /** The folder that replaces the cache in this process, or null if none was needed yet. */
+    private static Path temporary;
+
+    private BundledJars() {}
+
+    /** Returns true if this build of Heddle has nested jars. The artifacts for Maven have none. */
+    public static boolean exist() {
+        return location() != null;
+    }
+
+    private static Path location() {
+        return Resources.location(BundledJars.class.getClassLoader(), ROOT);
+    }
+
+    /**
+     * Returns the jars of the given folders as files, sorted by name. Returns none if there are no nested jars.
+     *
+     * @throws LoadingException if the jars cannot be written
+     */
+    public static List<Path> unpack(String... folders) {
+        Path outer = location();
+        return outer == null ? List.of() : unpack(outer, CacheFolder.ofUser(), folders);
+    }
+
+    /** Returns a jar that is a resource of Heddle as a file. */
+    static Path file(String resource) {
+        Path outer = Resources.location(BundledJars.class.getClassLoader(), resource);
+        return Files.isDirectory(outer)
+                ? outer.resolve(resource)
+                : unpack(outer, CacheFolder.ofUser(), List.of(resource)).get(0);
+    }
+
+    /**
+     * Returns the jars with Akka or Pekko that are nested in the jars of a class path, as files. An application like
+     * Flink unpacks such a jar itself, for a class loader of its own.
+     */
+    static List<Path> libraryNestedIn(ClassPath classPath) {
+        return classPath.entries().stream().filter(ClassPathEntry.Jar.class::isInstance)
+                .flatMap(outer -> unpack(outer.path(), CacheFolder.ofUser(), List.of("")).stream())
+                .filter(jar -> Library.on(List.of(jar)) != null)
+                .toList();
+    }
+
+    /** @param cache the folder to unpack into, or null to use the temporary folder */
+    static List<Path> unpack(Path outer, Path cache, String... folders) {
+        return unpack(outer, cache, Stream.of(folders).map(folder -> ROOT + folder + "/").toList());
+    }
+
+    private static synchronized List<Path> unpack(Path outer, Path cache, List<String> prefixes) {
+        try (ZipFile zip = new ZipFile(outer.toFile())) {
+            List<Path> unpacked = new ArrayList<>();
+            for (ZipEntry entry : zip.stream().filter(entry -> entry.getName().endsWith(".jar")).toList()) {
+                if (prefixes.stream().anyMatch(entry.getName()::startsWith)) {
+                    unpacked.add(unpack(zip, entry, cache));
+                }
+            }
+            unpacked.sort(Comparator.comparing(jar -> jar.getFileName().toString()));
+            return unpacked;
+        } catch (IOException e) {
+            throw new LoadingException("cannot unpack the bundled jars: " + e.getMessage()
+                    + "; set " + CacheFolder.VARIABLE + " to a folder that can be written", e);
+        }
+    }
+
+    private static Path unpack(ZipFile zip, ZipEntry entry, Path cache) throws IOException {
+        // The checksum in the name keeps the jars of different builds apart.
+        String name = entry.getName();
+        String key = name.substring(name.lastIndexOf('/') + 1, name.lastIndexOf('.'))
+                + "-" + Long.toHexString(entry.getCrc());
+        Path cached = CacheFolder.jar(cache, key);
+        if (cached != null && Files.isWritable(cache)) {
+            return copy(zip, entry, cached);
+        }
+        Path file = temporaryFolder().resolve(key + ".jar");
+        file.toFile().deleteOnExit();
+        return copy(zip, entry, file);
+    }
+
+    /** Copies an entry unless the file is complete already. Several processes may do so at once. */
+    private static Path copy(ZipFile zip, ZipEntry entry, Path file) throws IOException {
+        if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
+            Path written = Files.createTempFile(file.getParent(), "new", ".tmp");
+            try (InputStream in = zip.getInputStream(entry)) {
+                Files.copy(in, written, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(written);
+            }
+        }
+        return file;
+    }
+
+    private static Path temporaryFolder() throws IOException {
+        if (temporary == null) {
+            temporary = Files.createTempDirectory("heddle-jars-");
+            temporary.toFile().deleteOnExit();
+        }
+        return temporary;
+    }
+
+    /**
+     * Deletes the jars outside the cache. Only a process that halts needs to call this method, because a normal exit
+     * deletes the jars anyway.
+     */
+    public static synchronized void deleteTemporaryFiles() {
+        if (temporary != null) {
+            File[] files = temporary.toFile().listFiles();
+            Stream.ofNullable(files).flatMap(Stream::of).forEach(File::delete);
+            temporary.toFile().delete();
+            temporary = null;
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.heddle.loading;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An actor library that can be under test. Pekko has the classes of Akka in other packages. */
+enum Library {
+    AKKA("Akka", "akka/", "2.6.", "2.6.0 to 2.6.21", "2.6.21"),
+    PEKKO("Pekko", "org/apache/pekko/", "1.", "1.0.3 to 1.7.1", "1.7.1");
+
+    private static final Pattern VERSION = Pattern.compile("(?:akka|pekko)\\.version\\s*=\\s*\"([^\"]+)\"");
+
+    /** The name in messages. */
+    final String title;
+    /** The supported versions, in words. */
+    final String supported;
+
+    /** The package of its classes, with slashes. */
+    final String folder;
+    private final String versionPrefix;
+    /** The newest version that Heddle is tested with. */
+    private final String newest;
+
+    Library(String title, String folder, String versionPrefix, String supported, String newest) {
+        this.newest = newest;
+        this.title = title;
+        this.folder = folder;
+        this.versionPrefix = versionPrefix;
+        this.supported = supported;
+    }
+
+    /**
+     * Returns the library of a class path, or null if there is none. If the class path has both libraries, returns the
+     * library whose part of Heddle's API is on the class path.
+     *
+     * @throws LoadingException if the version is not supported, or the choice is unclear
+     */
+    static Library on(ClassPath classPath) {
+        List<Library> found = Stream.of(values()).filter(library -> library.entry(classPath) != null).toList();
+        if (found.size() > 1) {
+            found = found.stream()
+                    .filter(library -> classPath.find(library.api("Actors").replace('.', '/') + ".class") != null)
+                    .toList();
+            if (found.size() != 1) {
+                throw new LoadingException("the class path has both Akka (" + AKKA.entry(classPath).path()
+                        + ") and Pekko (" + PEKKO.entry(classPath).path()
+                        + "); remove the one that the actors under test do not use");
+            }
+        }
+        if (found.isEmpty()) {
+            return null;
+        }
+        found.get(0).requireSupported(classPath);
+        return found.get(0);
+    }
+
+    /** Returns the library in some jars and folders, or null. */
+    static Library on(List<Path> entries) {
+        try (ClassPath opened = ClassPath.open(entries)) {
+            return on(opened);
+        }
+    }
+
+    private ClassPathEntry entry(ClassPath classPath) {
+        return classPath.find(mainClass());
+    }
+
+    /** Returns true if a folder, or the first jar, refers to the library. */
+    boolean isUsedBy(ClassPath classPath) {
+        return classPath.entries().stream()
+                .filter(entry -> entry instanceof ClassPathEntry.Folder || classPath.indexOf(entry) == 0)
+                .anyMatch(this::isUsedBy);
+    }
+
+    boolean isUsedBy(ClassPathEntry entry) {
+        return entry.classes().anyMatch(name -> {
+            try {
+                return ClassFile.read(entry.read(name), constant -> constant.startsWith(folder)).mentionsMarker();
+            } catch (IllegalArgumentException unreadable) {
+                return false;
+            }
+        });
+    }
+
+    /** Returns the version on a class path, or an empty text if it is unknown. */
+    private String version(ClassPath classPath) {
+        ClassPathEntry entry = entry(classPath);
+        String configuration =
+                entry.has("version.conf") ? new String(entry.read("version.conf"), StandardCharsets.UTF_8) : "";
+        Matcher version = VERSION.matcher(configuration);
+        return version.find() ? version.group(1) : "";
+    }
+
+    /** Refuses a version outside the supported series, such as Akka 2.5 or 2.7. Accepts any newer Pekko. */
+    private void requireSupported(ClassPath classPath) {
+        String version = version(classPath);
+        if (!version.isEmpty() && !version.startsWith(versionPrefix) && !(this == PEKKO && isNewer(version))) {
+            throw new LoadingException(title + " " + version + " in " + entry(classPath).path()
+                    + " is not supported: use " + title + " " + supported);
+        }
+    }
+
+    /** Returns a remark if the version on a class path is newer than those that Heddle is tested with. */
+    Optional<String> remark(ClassPath classPath) {
+        String version = version(classPath);
+        return Optional.of(title + " " + version + " is newer than " + newest + ", the last version that Heddle is"
+                + " tested with; all interceptions fit it").filter(remark -> isNewer(version));
+    }
+
+    private boolean isNewer(String version) {
+        return Arrays.compare(numbers(version), numbers(newest)) > 0;
+    }
+
+    private static int[] numbers(String version) {
+        return Pattern.compile("[0-9]{1,9}").matcher(version).results().limit(3)
+                .mapToInt(number -> Integer.parseInt(number.group())).toArray();
+    }
+
+    /** Returns the resource by which the library is recognized. */
+    String mainClass() {
+        return folder + "actor/ActorSystem.class";
+    }
+
+    /** Returns the word for the library in the names of Heddle's packages and resources. */
+    String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the full name of a class in the library's part of the API. */
+    String api(String simpleName) {
+        return "dev.heddle.api." + id() + "." + simpleName;
+    }
+}

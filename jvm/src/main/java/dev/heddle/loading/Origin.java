@@ -1,0 +1,53 @@
+package dev.heddle.loading;
+
+import dev.heddle.harness.library.SpecialCase;
+import java.util.jar.JarFile;
+
+/**
+ * The loader that defines a class under test, chosen by the prefix of the class's name.
+ *
+ * <p>Classes that link to Akka (the aspects, the adapter and its part of the API) must be defined by Akka's loader.
+ * Classes that the engine and a scenario exchange must be defined once, by the parent loader.
+ */
+enum Origin {
+    /** The JDK if it has the class, otherwise the class path. */
+    PLATFORM_FIRST,
+    /** The parent if it has the class, otherwise the class path. */
+    PARENT_FIRST,
+    /** The target's loader, from the bytes that the parent holds, so that Heddle's class links to the target's Akka. */
+    REDEFINED,
+    /** The class path only. */
+    CLASS_PATH_ONLY,
+    /** The class path if it has the class, otherwise the parent. */
+    CLASS_PATH_FIRST;
+
+    /** Returns the origin of a class. */
+    static Origin of(String className) {
+        if (SpecialCase.PLATFORM.appliesTo(className)) {
+            return PLATFORM_FIRST;
+        }
+        if (SpecialCase.ACTOR_RUNTIME.appliesTo(className) || SpecialCase.HIDDEN.appliesTo(className)) {
+            return CLASS_PATH_ONLY;
+        }
+        if (SpecialCase.LINKED_BY_HEDDLE.appliesTo(className)) {
+            return REDEFINED;
+        }
+        return SpecialCase.SHARED_BY_HEDDLE.appliesTo(className) ? PARENT_FIRST : CLASS_PATH_FIRST;
+    }
+
+    /**
+     * Returns true for a resource of Akka, a manifest, and a list of service providers. The target must not see those
+     * of the parent, or configurations and versions would mix, and the target would get Heddle's own logging.
+     */
+    static boolean isLibraryResource(String resource) {
+        return resource.equals("reference.conf") || resource.equals("version.conf")
+                || resource.equals(JarFile.MANIFEST_NAME)
+                || resource.startsWith("META-INF/services/")
+                || SpecialCase.ACTOR_RUNTIME.appliesTo(resource);
+    }
+
+    /** Returns true if a class is part of Heddle, and so is never woven or rewritten. */
+    static boolean isHeddle(String className) {
+        return SpecialCase.SHARED_BY_HEDDLE.appliesTo(className) || SpecialCase.LINKED_BY_HEDDLE.appliesTo(className);
+    }
+}

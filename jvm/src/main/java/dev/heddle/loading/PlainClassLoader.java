@@ -1,0 +1,42 @@
+package dev.heddle.loading;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Loads a class path as the plain runtime would, without any rewriting. Of Heddle's classes, only those that run the
+ * test frameworks link to the class path.
+ */
+public final class PlainClassLoader extends URLClassLoader {
+    static {
+        registerAsParallelCapable();
+    }
+
+    private static final ClassLoader HEDDLE = PlainClassLoader.class.getClassLoader();
+
+    public PlainClassLoader(List<Path> classPath) {
+        super(classPath.stream().map(PlainClassLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    static URL url(Path path) {
+        try {
+            return path.toUri().toURL();
+        } catch (IOException e) {
+            throw ClassPath.unreadable(path, e);
+        }
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        if (name.startsWith("dev.heddle.frameworks.")) {
+            byte[] bytes = Resources.bytes(HEDDLE, TargetClassLoader.resourceOf(name));
+            return defineClass(name, bytes, 0, bytes.length);
+        }
+        // The class path may lack sbt's test interface.
+        boolean shared = Origin.isHeddle(name) || name.startsWith("sbt.testing.");
+        return shared ? HEDDLE.loadClass(name) : super.findClass(name);
+    }
+}

@@ -1,0 +1,221 @@
+package dev.heddle.loading;
+
+import dev.heddle.jvm.IdentityHashes;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.Scope;
+import java.io.IOException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.security.cert.Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.jar.JarFile;
+
+/**
+ * The class loader of the code under test. Loads each class from its {@link Origin}, and defines {@link
+ * TargetClasses}.
+ */
+final class TargetClassLoader extends ClassLoader {
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    /** SLF4J is defined by this loader, so that the application's log can be recorded. */
+    private static final String LOGGING = "org.slf4j.";
+
+    private final ClassPath classPath;
+    private final Scopes scopes;
+    private final TargetClasses classes;
+    private final Queue<Class<?>> ofClassPath = new ConcurrentLinkedQueue<>();
+    private final Map<Integer, ProtectionDomain> domains = new ConcurrentHashMap<>();
+
+    /** The manifests of all jars, or null until they are needed. Each actor system reads them when it starts. */
+    private volatile List<URL> manifests;
+
+    TargetClassLoader(ClassPath classPath, Library library, ClassLoader parent, Path cache) {
+        // A name would appear in every stack trace, where some tests look for the names of classes.
+        super(parent);
+        // Without this call, the flags of the JVM would decide, and the same seed could give another execution.
+        setDefaultAssertionStatus(true);
+        this.classPath = classPath;
+        Aspects aspects = Aspects.of(library, parent);
+        scopes = new Scopes(classPath, library);
+        classes = new TargetClasses(classPath, aspects, this::classBytes, scopes, cache);
+        classes.checkOnce(() -> aspects.joinPoints().requireAll(
+                classPath, name -> classes.find(name.replace('/', '.')).bytes(),
+                library == null ? "use another version of it" : "use " + library.title + " " + library.supported));
+    }
+
+    /**
+     * Loads a class outside of the simulation. A class is loaded in whichever execution first needs it, so loading must
+     * not be part of any execution.
+     */
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        Object result = SimulatedJvm.outside(() -> {
+            try {
+                return load(name, resolve);
+            } catch (ClassNotFoundException missing) {
+                return missing;
+            }
+        });
+        if (result instanceof ClassNotFoundException missing) {
+            throw missing;
+        }
+        return (Class<?>) result;
+    }
+
+    Scope scope(String className) {
+        return scopes.of(className.replace('.', '/'));
+    }
+
+    /** Returns the classes of the application that have been loaded so far. */
+    List<Class<?>> applicationClasses() {
+        return ofClassPath.stream().filter(type -> scope(type.getName()) == Scope.APPLICATION).toList();
+    }
+
+    private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded == null) {
+                loaded = switch (Origin.of(name)) {
+                    case PLATFORM_FIRST -> fromFirst(name, ClassLoader.getPlatformClassLoader());
+                    case PARENT_FIRST -> fromFirst(name, getParent());
+                    case REDEFINED -> redefine(name);
+                    case CLASS_PATH_ONLY -> findClass(name);
+                    case CLASS_PATH_FIRST -> {
+                        Class<?> own = define(name);
+                        yield own != null ? own
+                                : name.startsWith(LOGGING) ? redefine(name) : getParent().loadClass(name);
+                    }
+                };
+            }
+            if (resolve) {
+                resolveClass(loaded);
+            }
+            return loaded;
+        }
+    }
+
+    private Class<?> fromFirst(String name, ClassLoader first) throws ClassNotFoundException {
+        try {
+            return first.loadClass(name);
+        } catch (ClassNotFoundException e) {
+            return findClass(name);
+        }
+    }
+
+    private Class<?> redefine(String name) throws ClassNotFoundException {
+        byte[] bytes = Resources.bytes(getParent(), resourceOf(name));
+        if (bytes == null) {
+            throw new ClassNotFoundException(name);
+        }
+        if (name.equals(LOGGING + "LoggerFactory")) {
+            return define(name, classes.addWoven(name, bytes));
+        }
+        return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        Class<?> found = define(name);
+        if (found == null) {
+            throw new ClassNotFoundException(name);
+        }
+        return found;
+    }
+
+    /** Defines a class of the class path. Returns null if there is none. */
+    private Class<?> define(String name) {
+        classPath.requireOpen(name);
+        ClassArchive.Stored stored = classes.find(name);
+        return stored == null ? null : define(name, stored);
+    }
+
+    private Class<?> define(String name, ClassArchive.Stored stored) {
+        ProtectionDomain domain =
+                stored.isGenerated() ? null : domains.computeIfAbsent(stored.source(), this::domainOf);
+        Class<?> defined = defineClass(name, stored.buffer(), stored.offset(), stored.length(), domain);
+        IdentityHashes.assignByName(defined);
+        if (!stored.isGenerated()) {
+            ofClassPath.add(defined);
+        }
+        return defined;
+    }
+
+    private ProtectionDomain domainOf(int source) {
+        ClassPathEntry entry = classPath.entries().get(source);
+        try {
+            return new ProtectionDomain(new CodeSource(entry.path().toUri().toURL(), (Certificate[]) null), null);
+        } catch (IOException e) {
+            throw ClassPath.unreadable(entry.path(), e);
+        }
+    }
+
+    /**
+     * Returns the unwoven bytes of a class from the place where it would be loaded, or null if there is none.
+     *
+     * @param internalName the name with slashes
+     */
+    private byte[] classBytes(String internalName) {
+        String resource = internalName + ".class";
+        Origin origin = Origin.of(internalName.replace('/', '.'));
+        boolean classPathFirst = origin == Origin.CLASS_PATH_ONLY || origin == Origin.CLASS_PATH_FIRST;
+        byte[] first = classPathFirst ? classPath.read(resource)
+                : origin == Origin.REDEFINED ? Resources.bytes(getParent(), resource) : parentBytes(resource);
+        if (first != null) {
+            return first;
+        }
+        return switch (origin) {
+            case CLASS_PATH_ONLY, REDEFINED -> null;
+            case CLASS_PATH_FIRST -> parentBytes(resource);
+            case PLATFORM_FIRST, PARENT_FIRST -> classPath.read(resource);
+        };
+    }
+
+    private byte[] parentBytes(String resource) {
+        return Resources.bytes(getParent(), resource);
+    }
+
+    @Override
+    public URL getResource(String name) {
+        URL own = SimulatedJvm.outside(() -> findResource(name));
+        return own != null || Origin.isLibraryResource(name) ? own : getParent().getResource(name);
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        if (!name.equals(JarFile.MANIFEST_NAME)) {
+            return Collections.enumeration(urls(name));
+        }
+        manifests = manifests == null ? urls(name) : manifests;
+        return Collections.enumeration(manifests);
+    }
+
+    private List<URL> urls(String name) throws IOException {
+        List<URL> urls = new ArrayList<>(SimulatedJvm.outside(() -> classPath.urls(name)));
+        if (!Origin.isLibraryResource(name)) {
+            urls.addAll(Collections.list(getParent().getResources(name)));
+        }
+        return urls;
+    }
+
+    @Override
+    protected URL findResource(String name) {
+        ClassPathEntry entry = classPath.find(name);
+        return entry == null ? null : entry.url(name);
+    }
+
+    static String resourceOf(String className) {
+        return className.replace('.', '/') + ".class";
+    }
+}

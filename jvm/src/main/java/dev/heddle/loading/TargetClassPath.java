@@ -1,0 +1,200 @@
+package dev.heddle.loading;
+
+import dev.heddle.harness.failure.MissingClass;
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.agent.Agent;
+import dev.heddle.jvm.rewriting.Scope;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The classes under test, loaded so that every join point in them is woven.
+ *
+ * <p>The library under test is the Akka or Pekko of the class path, or the bundled Akka if the application uses it and
+ * the class path lacks it. There may be none. The library, Scala and Heddle's adapter are defined by the target's
+ * loader. Shared classes, such as the engine, are always the parent's.
+ */
+public final class TargetClassPath implements AutoCloseable {
+
+    private final ClassPath classPath;
+    private final Library library;
+    private final TargetClassLoader loader;
+
+    private TargetClassPath(ClassPath classPath, ClassLoader parent, Path cache) {
+        this.classPath = classPath;
+        this.library = Library.on(classPath);
+        for (String needed : List.of("scala.Option", "com.typesafe.config.Config")) {
+            if (library != null && classPath.find(TargetClassLoader.resourceOf(needed)) == null) {
+                throw new LoadingException(missing(library.title, new NoClassDefFoundError(needed)));
+            }
+        }
+        try {
+            Agent.install();
+        } catch (IllegalStateException e) {
+            throw new LoadingException(e.getMessage(), e);
+        }
+        this.loader = new TargetClassLoader(classPath, library, parent, cache);
+    }
+
+    /**
+     * Opens a class path.
+     *
+     * @param classPath the user's folders and jars, including dependencies
+     * @param parent the loader of Heddle's own classes
+     * @throws LoadingException if an entry is missing or unreadable, or the library's version is not supported
+     */
+    public static TargetClassPath open(List<Path> classPath, ClassLoader parent) {
+        return open(classPath, parent, CacheFolder.ofUser());
+    }
+
+    /**
+     * Opens a class path.
+     *
+     * @param cache the folder for woven classes, or null to keep none
+     */
+    static TargetClassPath open(List<Path> classPath, ClassLoader parent, Path cache) {
+        ClassPath opened = ClassPath.open(classPath);
+        try {
+            if (Library.on(opened) == null) {
+                List<Path> nested = BundledJars.libraryNestedIn(opened);
+                boolean bundled = nested.isEmpty() && Library.AKKA.isUsedBy(opened);
+                opened = opened.followedBy(bundled ? BundledJars.unpack(BundledJars.AKKA) : nested);
+            }
+            // Woven code needs AspectJ's runtime. If the application has its own, that comes first.
+            opened = opened.followedBy(List.of(BundledJars.file(WeaverLoader.FOLDER + "aspectjrt.jar")));
+            return new TargetClassPath(opened, parent, cache);
+        } catch (RuntimeException | Error e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    /** Returns the entries of a class path in the notation of the {@code java} command: {@code a.jar:classes:lib/*}. */
+    public static List<Path> parseClassPath(String text) {
+        List<Path> paths = new ArrayList<>();
+        for (String item : text.split(Pattern.quote(File.pathSeparator))) {
+            if (item.equals("*") || item.endsWith("/*") || item.endsWith(File.separator + "*")) {
+                paths.addAll(jarsIn(Path.of(item.substring(0, item.length() - 1))));
+            } else if (!item.isBlank()) {
+                paths.add(Path.of(item));
+            }
+        }
+        return paths;
+    }
+
+    /**
+     * Checks that each entry is a folder or a jar.
+     *
+     * @throws LoadingException if an entry is missing, or neither a folder nor a jar
+     */
+    public static void requireUsable(List<Path> entries) {
+        entries.forEach(ClassPath::requireUsable);
+    }
+
+    /** Returns true if Pekko is under test on a class path. */
+    public static boolean hasPekko(List<Path> entries) {
+        return Library.on(entries) == Library.PEKKO;
+    }
+
+    /** Sets the receiver of a note that is given once, before a new class path is woven, which takes seconds. */
+    public static void beforeWeaving(Consumer<String> notes) {
+        TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new class path; later runs start faster"));
+    }
+
+    private static List<Path> jarsIn(Path folder) {
+        List<Path> jars = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "*.jar")) {
+            found.forEach(jars::add);
+        } catch (IOException e) {
+            throw new LoadingException(
+                    "class path: cannot list the jars of '" + folder + File.separator + "*'; correct the folder", e);
+        }
+        jars.sort(null);
+        return jars;
+    }
+
+    /**
+     * Returns the class with this name, written with dots.
+     *
+     * @throws LoadingException if there is no such class, with the most similar names, or if it cannot be linked
+     */
+    public Class<?> load(String name) {
+        if (name.indexOf('/') >= 0) {
+            throw new LoadingException("'" + name + "' is not a class name; did you mean "
+                    + name.replaceFirst("\\.(class|java)$", "").replace('/', '.') + "?");
+        }
+        try {
+            return loader.loadClass(name);
+        } catch (ClassNotFoundException e) {
+            throw new LoadingException(NearestNames.explain(name, classPath), e);
+        } catch (NoClassDefFoundError e) {
+            throw new LoadingException(missing(name, e), e);
+        }
+    }
+
+    /** Returns one line about a missing class that another class needs, with the fix. */
+    public String missing(String needing, NoClassDefFoundError e) {
+        String missing = MissingClass.of(e).orElse(e.getMessage());
+        boolean ofLibrary = library != null && SpecialCase.ACTOR_RUNTIME.appliesTo(missing);
+        return MissingClass.explain(needing, missing) + (ofLibrary
+                ? " (mvn dependency:copy-dependencies collects all jars that " + library.title + " needs)"
+                : "");
+    }
+
+    /** Returns true if a class, named with dots, is in a folder or in a jar that uses the actor library. */
+    public boolean isApplication(String className) {
+        return SimulatedJvm.outside(() -> loader.scope(className) == Scope.APPLICATION);
+    }
+
+    /**
+     * Returns true if another scenario can use these classes. That is not so while a thread runs a simulation with
+     * them, for example in a handler that hangs, if a class is broken, or if the application has static state that
+     * outlives an execution.
+     */
+    public boolean isReusable() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getContextClassLoader() == loader)
+                && !SimulatedJvm.hasBrokenClass(loader)
+                && loader.applicationClasses().stream().noneMatch(LastingState::isIn);
+    }
+
+    /** Returns the names of the classes in a folder or jar, with dots and sorted. */
+    public static List<String> classNames(Path entry) {
+        ClassPathEntry opened = ClassPathEntry.open(entry);
+        try {
+            return opened.classes().map(ClassPath::className).sorted().toList();
+        } finally {
+            opened.close();
+        }
+    }
+
+    /** Returns a remark if the library is newer than the versions that Heddle is tested with. */
+    public Optional<String> remark() {
+        return library == null ? Optional.empty() : library.remark(classPath);
+    }
+
+    /** Returns a class of Heddle's adapter by its simple name, or empty if there is no actor library. */
+    public Optional<Class<?>> adapter(String simpleName) {
+        return Optional.ofNullable(library).map(own -> load("dev.heddle." + own.id() + "." + simpleName));
+    }
+
+    /** Returns the loader of the classes under test, for a thread's context or an actor system. */
+    public ClassLoader loader() {
+        return loader;
+    }
+
+    /** Closes the jars. Classes that are not loaded yet cannot be loaded afterwards. */
+    @Override
+    public void close() {
+        classPath.close();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.heddle.loading;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import aj.org.objectweb.asm.ClassWriter;
+import aj.org.objectweb.asm.Opcodes;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClassPathTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void namesAMissingEntry() {
+        assertRefused("there is no", () -> open(List.of(folder.resolve("nowhere.jar"))));
+    }
+
+    @Test
+    void namesAnEntryThatIsNoJar() throws IOException {
+        Path text = Files.writeString(folder.resolve("notes.jar"), "not a jar");
+
+        assertRefused("neither a folder of classes nor a jar", () -> open(List.of(text)));
+    }
+
+    @Test
+    void asksForTheAspectsIfTheyAreMissing() {
+        assertRefused("add the dependency dev.heddle:heddle-aspects", () -> open(List.of(folder)));
+    }
+
+    @Test
+    void refusesAnAkkaItDoesNotKnow() throws IOException {
+        writeClass(Library.AKKA.mainClass(), new byte[0]);
+        Files.writeString(folder.resolve("version.conf"), "akka.version = \"2.5.32\"\n");
+
+        assertRefused("Akka 2.5.32", () -> open(List.of(folder)));
+    }
+
+    @Test
+    void refusesAPekkoThatIsTooOld() throws IOException {
+        writeClass(Library.PEKKO.mainClass(), new byte[0]);
+        Files.writeString(folder.resolve("version.conf"), "pekko.version = \"0.9.0\"\n");
+
+        assertRefused("is not supported: use Pekko 1.0.3 to 1.7.1", () -> open(List.of(folder)));
+    }
+
+    @Test
+    void takesTheLibraryThatTheApiLinksToIfThereAreTwo() throws IOException {
+        writeClass(Library.AKKA.mainClass(), new byte[0]);
+        writeClass(Library.PEKKO.mainClass(), new byte[0]);
+        assertRefused("has both Akka (" + folder, () -> open(List.of(folder)));
+
+        writeClass("dev/heddle/api/pekko/Actors.class", subclassOf("org/apache/pekko/actor/ActorRef"));
+        try (ClassPath classPath = ClassPath.open(List.of(folder))) {
+            assertEquals(Library.PEKKO, Library.on(classPath));
+        }
+    }
+
+    @Test
+    void parsesAClassPathLikeTheJavaCommand() throws IOException {
+        Files.createFile(folder.resolve("b.jar"));
+        Files.createFile(folder.resolve("a.jar"));
+        Files.createFile(folder.resolve("readme.txt"));
+
+        assertEquals(List.of(Path.of("x"), folder.resolve("a.jar"), folder.resolve("b.jar")),
+                TargetClassPath.parseClassPath("x" + File.pathSeparator + folder + "/*"));
+        assertRefused("cannot list", () -> TargetClassPath.parseClassPath("no-such-folder/*"));
+    }
+
+    private static TargetClassPath open(List<Path> classPath) {
+        return TargetClassPath.open(classPath, ClassPathTest.class.getClassLoader());
+    }
+
+    private static byte[] subclassOf(String superclass) {
+        ClassWriter writer = new ClassWriter(0);
+        writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, "Subclass", null, superclass, null);
+        return writer.toByteArray();
+    }
+
+    private void writeClass(String resource, byte[] bytes) throws IOException {
+        Path target = folder.resolve(resource);
+        Files.createDirectories(target.getParent());
+        Files.write(target, bytes);
+    }
+
+    private static void assertRefused(String expected, Executable action) {
+        LoadingException refusal = assertThrows(LoadingException.class, action);
+        assertTrue(refusal.getMessage().contains(expected), refusal.getMessage());
+    }
+}

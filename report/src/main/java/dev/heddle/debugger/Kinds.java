@@ -1,0 +1,27 @@
+package dev.heddle.debugger;
+
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.minimizer.EventShape;
+
+/** The kinds of messages, timers and tasks: the first words of their texts. */
+final class Kinds {
+    private Kinds() {}
+
+    /** Returns the kind of the message, timer or task that an event delivers or disturbs, or an empty text. */
+    static String of(Event event) {
+        Handover handover = EventShape.handover(event);
+        String text = "";
+        if (handover instanceof Deliver deliver) {
+            text = deliver.message().text();
+        } else if (handover instanceof Fire fire) {
+            text = fire.timer();
+        } else if (handover instanceof Run run) {
+            text = run.task();
+        }
+        return EventShape.kind(text);
+    }
+}

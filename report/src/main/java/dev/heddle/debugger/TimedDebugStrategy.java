@@ -1,0 +1,103 @@
+package dev.heddle.debugger;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.fault.End;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.strategy.ScheduleReplay;
+import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The debugger's strategy in simulated time, whose schedules list only interventions. */
+final class TimedDebugStrategy implements DebugStrategy {
+    private final List<Event> events;
+    private final ScheduleReplay replay;
+    private final Strategy fuzzer;
+    private final int fuzzFrom;
+    private final int lastStep;
+    private int fuzzStepsLeft;
+    private int fuzzedSteps;
+    private int steps;
+
+    private TimedDebugStrategy(
+            List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
+        this.events = events;
+        replay = new ScheduleReplay(events, exact);
+        this.fuzzer = fuzzer;
+        this.fuzzFrom = fuzzFrom;
+        fuzzStepsLeft = fuzzSteps;
+        this.lastStep = lastStep;
+    }
+
+    /**
+     * Returns a strategy that replays the events.
+     *
+     * @param exact the number of leading events to replay strictly
+     * @param lastStep the number of the last step to run
+     */
+    static TimedDebugStrategy following(List<Event> events, int exact, int lastStep) {
+        return new TimedDebugStrategy(events, exact, null, 0, 0, lastStep);
+    }
+
+    /** Returns a replay in which {@code fuzzer} chooses the steps that follow step {@code fuzzFrom}. */
+    static TimedDebugStrategy exploring(List<Event> events, Strategy fuzzer, int fuzzFrom, int fuzzSteps) {
+        return new TimedDebugStrategy(events, 0, fuzzer, fuzzFrom, fuzzSteps, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public Action choose(World world) {
+        Action action = null;
+        if (steps >= fuzzFrom && fuzzStepsLeft > 0) {
+            action = fuzzer.choose(world);
+            fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;
+            fuzzedSteps += action == null ? 0 : 1;
+        }
+        if (action == null && steps < lastStep) {
+            action = replay.choose(world);
+        }
+        steps++;
+        return action;
+    }
+
+    @Override
+    public int divergedAt() {
+        return replay.divergence() == null ? -1 : replay.divergence().event() - 1;
+    }
+
+    @Override
+    public String hindrance() {
+        return replay.divergence() == null ? null : replay.divergence().hindrance();
+    }
+
+    @Override
+    public int fuzzedSteps() {
+        return fuzzedSteps;
+    }
+
+    @Override
+    public List<TimelineEntry> script(List<StepRecord> happened) {
+        List<TimelineEntry> script = new ArrayList<>();
+        for (int i = 0; i < happened.size(); i++) {
+            if (happened.get(i).chosen()) {
+                script.add(new TimelineEntry(happened.get(i).scheduled(), i + 1));
+            }
+        }
+        replay.skipped().forEach(place -> script.add(new TimelineEntry(events.get(place - 1), TimelineEntry.SKIPPED)));
+        int reached = replay.reached();
+        boolean ended = reached > 0 && At.plain(events.get(reached - 1)) instanceof End;
+        if (ended) {
+            // Steps that were added after the end postpone it.
+            long lastNanos = happened.isEmpty() ? 0 : happened.get(happened.size() - 1).nanos();
+            At end = new At(Math.max(lastNanos, events.get(reached - 1).atNanos()), new End());
+            script.add(new TimelineEntry(end, TimelineEntry.NOT_REACHED));
+        }
+        events.subList(reached, events.size())
+                .forEach(event -> script.add(new TimelineEntry(event, TimelineEntry.NOT_REACHED)));
+        script.sort(Comparator.comparingLong(entry -> entry.event().atNanos()));
+        return List.copyOf(script);
+    }
+}

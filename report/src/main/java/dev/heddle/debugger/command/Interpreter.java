@@ -1,0 +1,162 @@
+package dev.heddle.debugger.command;
+
+import dev.heddle.debugger.DebuggerException;
+import dev.heddle.debugger.EventParser;
+import dev.heddle.debugger.Session;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Verb;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Executes lines: a line is a command, an event as in a schedule, or the number of a pending item.
+ */
+public final class Interpreter {
+    private static final int NAME_WIDTH = 26;
+
+    private final Session session;
+    private final Presentation view;
+    private final ActCommands acts;
+    private final List<DebuggerCommand> commands = new ArrayList<>();
+    private boolean ended;
+
+    public Interpreter(Session session, Screen screen) {
+        this.session = session;
+        view = new Presentation(session, screen);
+        MoveCommands moves = new MoveCommands(session, view);
+        acts = new ActCommands(session, view, moves);
+        commands.addAll(new LookCommands(session, view).all());
+        commands.addAll(moves.all());
+        commands.addAll(acts.all());
+        commands.add(new DebuggerCommand(List.of("help", "h", "?"), "help [COMMAND]",
+                "list the commands, or explain one",
+                List.of(), this::help));
+        commands.add(new DebuggerCommand(List.of("quit", "q", "exit"), "quit", "exit without saving", List.of(),
+                this::quit));
+    }
+
+    /**
+     * Executes a line. Empty lines and comments, which begin with {@code #}, do nothing.
+     *
+     * @return false if the session ends
+     * @throws DebuggerException if the line cannot be executed; then nothing has changed
+     */
+    public boolean execute(String typed) {
+        String line = typed.strip();
+        if (!line.isEmpty() && !line.startsWith("#")) {
+            dispatch(line);
+        }
+        return !ended;
+    }
+
+    /** Returns the position for the prompt. */
+    public String place() {
+        return session.position() + "/" + session.timeline().size();
+    }
+
+    /** Shows the position. */
+    public void where() {
+        view.where();
+    }
+
+    private void dispatch(String line) {
+        int space = line.indexOf(' ');
+        String word = space < 0 ? line : line.substring(0, space);
+        String arguments = space < 0 ? "" : line.substring(space).strip();
+        DebuggerCommand command = named(word);
+        if (Arguments.number(line)) {
+            acts.perform("deliver " + line);
+        } else if (command != null && !isEvent(word, arguments)) {
+            command.action().accept(arguments);
+        } else if (EventParser.verbs().contains(word)) {
+            acts.perform(line);
+        } else {
+            dispatch(completed(word) + line.substring(word.length()));
+        }
+    }
+
+    /** The word {@code run} is both a command and an event. As an event, it always names a task. */
+    private static boolean isEvent(String word, String arguments) {
+        return EventParser.verbs().contains(word) && !arguments.isEmpty();
+    }
+
+    private DebuggerCommand named(String word) {
+        return commands.stream().filter(c -> c.names().contains(word)).findFirst().orElse(null);
+    }
+
+    private String completed(String word) {
+        List<String> starting = words().stream().filter(known -> known.startsWith(word)).toList();
+        if (starting.size() == 1) {
+            return starting.get(0);
+        }
+        throw new DebuggerException(starting.isEmpty()
+                ? "unknown command '" + word + "'" + Likeness.hint(word, words()) + "; 'help' lists them"
+                : "ambiguous command '" + word + "': " + String.join(" or ", starting));
+    }
+
+    /** Returns the words that a line can begin with, without abbreviations. */
+    private Set<String> words() {
+        Set<String> words = new LinkedHashSet<>();
+        commands.forEach(command -> words.add(command.name()));
+        words.addAll(EventParser.verbs());
+        return words;
+    }
+
+    private void quit(String arguments) {
+        Arguments.none(arguments);
+        ended = true;
+    }
+
+    private void help(String name) {
+        if (name.isEmpty()) {
+            commands.forEach(command -> view.text(row(command)));
+            view.text("");
+            view.text("Type any schedule line to insert that event at the current step. Name pending messages,"
+                    + " timers and tasks by their numbers in 'pending', or by words that identify them:");
+            Faults.VOCABULARY.verbs().forEach(verb -> view.text("  " + verb.form().example()));
+            view.text("Abbreviations: '3' delivers number 3; 'boot' boots all nodes; 'command n1 TEXT' comes from c1;"
+                    + " any unambiguous prefix of a command.");
+            return;
+        }
+        DebuggerCommand command = named(name);
+        if (command == null) {
+            List<Verb> verbs = Faults.VOCABULARY.verbs().stream().filter(verb -> verb.word().equals(name)).toList();
+            if (verbs.isEmpty()) {
+                help(completed(name));
+            }
+            verbs.forEach(verb -> view.text(verb.form().example()));
+            return;
+        }
+        view.text(command.form() + ": " + command.summary());
+        command.details().forEach(line -> view.text("  " + line));
+        if (command.names().size() > 1) {
+            view.text("  abbreviations: " + String.join(", ", command.names().subList(1, command.names().size())));
+        }
+    }
+
+    private static String row(DebuggerCommand command) {
+        return String.format("  %-" + NAME_WIDTH + "s %s", command.form(), command.summary());
+    }
+
+    /** Returns the completions of the last word of an unfinished line. */
+    public List<String> completions(String unfinished) {
+        String line = unfinished.stripLeading();
+        int space = line.indexOf(' ');
+        if (space < 0) {
+            return List.copyOf(words());
+        }
+        DebuggerCommand command = named(line.substring(0, space));
+        if (command != null && command.form().contains("NODE")) {
+            return session.nodes();
+        }
+        Set<String> words = new LinkedHashSet<>(session.nodes());
+        words.addAll(session.timeline().kinds());
+        session.nodes()
+                .forEach(node -> session.timeline().fields(node).forEach(field -> words.add(node + "." + field)));
+        words.add("violation");
+        return List.copyOf(words);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.heddle.debugger.command;
+
+import dev.heddle.debugger.DebuggerException;
+import dev.heddle.debugger.EventParser;
+import dev.heddle.debugger.PendingItem;
+import dev.heddle.debugger.Session;
+import dev.heddle.debugger.TimelineEntry;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that inspect the execution. */
+final class LookCommands {
+    private static final int AROUND = 6;
+    private static final String ALL = "all";
+
+    private final Session session;
+    private final Presentation view;
+
+    LookCommands(Session session, Presentation view) {
+        this.session = session;
+        this.view = view;
+    }
+
+    List<DebuggerCommand> all() {
+        return List.of(
+                new DebuggerCommand(List.of("pending", "p"), "pending", "list pending messages, timers and tasks",
+                        List.of("The numbers are valid until the next step. Blocked items show the reason."),
+                        this::pending),
+                new DebuggerCommand(List.of("state", "st"), "state [NODE]",
+                        "show the state of all nodes, or one node's fields",
+                        List.of(), this::state),
+                new DebuggerCommand(List.of("why", "y"), "why N | PATTERN | step [K]",
+                        "show the steps that led to a pending item or to step K",
+                        List.of("N is a number in 'pending', PATTERN as for 'deliver', K by default the current step."),
+                        this::why),
+                new DebuggerCommand(List.of("list", "l"), "list [all]", "list the events around the current step",
+                        List.of("'>' is the next event, '-' was skipped as impossible, '.' is after the end."),
+                        this::list),
+                new DebuggerCommand(List.of("where", "w"), "where", "show the current step and the next event",
+                        List.of(), arguments -> view.where()));
+    }
+
+    private void pending(String arguments) {
+        Arguments.none(arguments);
+        List<PendingItem> items = session.pending();
+        String group = "";
+        for (PendingItem item : items) {
+            if (!item.group().equals(group)) {
+                group = item.group();
+                view.text(group);
+            }
+            String extra = (item.note().isEmpty() ? "" : "  " + item.note())
+                    + (item.ready() ? "" : "  (waits: " + item.blockedReason() + ")");
+            view.text(String.format("%4d  ", item.number()) + shown(item) + extra);
+        }
+        if (items.isEmpty()) {
+            view.text("nothing is pending");
+        }
+        session.inspect(LookCommands::cuts).forEach(view::text);
+    }
+
+    /** Formats an item, without its sender and receiver if the group heading shows them. */
+    private static String shown(PendingItem item) {
+        String ends = item.group() + " ";
+        return item.name().startsWith(ends) && item.event() instanceof Deliver
+                ? item.name().substring(ends.length())
+                : item.event().line();
+    }
+
+    private static List<String> cuts(World world) {
+        List<String> cuts = new ArrayList<>();
+        for (Node from : world.nodes()) {
+            for (Node to : world.nodes()) {
+                if (world.network().isCut(from, to)) {
+                    cuts.add("cut: " + from.name() + " -> " + to.name());
+                }
+            }
+        }
+        return cuts;
+    }
+
+    private void state(String arguments) {
+        if (arguments.isEmpty()) {
+            view.states(session.position());
+        } else {
+            view.state(arguments, session.position());
+        }
+    }
+
+    private void why(String arguments) {
+        String[] words = arguments.split(" +");
+        if (arguments.isEmpty() || words[0].equals("step")) {
+            int step = words.length > 1 ? Arguments.step(words[1]) : session.position();
+            if (step == 0) {
+                throw new DebuggerException("there is no step yet; write why step K or why N");
+            } else if (step > session.timeline().size()) {
+                throw new DebuggerException("there is no step " + step + "; the last one is "
+                        + session.timeline().size());
+            }
+            view.event(step);
+            chain(session.timeline().step(step).event(), step - 1);
+            return;
+        }
+        PendingItem item = new EventParser(session).item(arguments, List.of(Deliver.class, Fire.class, Run.class));
+        view.text(String.format("%4d  ", item.number()) + item.event().line() + " is pending");
+        chain(item.event(), session.position());
+    }
+
+    private void chain(Event what, int at) {
+        List<Integer> causes = session.timeline().causes(what, at);
+        causes.forEach(view::cause);
+        if (causes.isEmpty()) {
+            view.note("      no earlier step caused it");
+        }
+    }
+
+    private void list(String arguments) {
+        if (!arguments.isEmpty() && !arguments.equals(ALL)) {
+            throw new DebuggerException("write list or list all, not '" + arguments + "'");
+        }
+        List<TimelineEntry> script = session.timeline().script();
+        int next = session.timeline().nextEntry(session.position());
+        int from = arguments.isEmpty() ? Math.max(0, next - AROUND) : 0;
+        int to = arguments.isEmpty() ? Math.min(script.size(), next + AROUND) : script.size();
+        for (int i = from; i < to; i++) {
+            TimelineEntry entry = script.get(i);
+            String number = entry.done() ? Integer.toString(entry.step()) : entry.skipped() ? "-" : ".";
+            view.text(String.format("%s%3s  ", i == next ? ">" : " ", number) + entry.event().line());
+        }
+        if (next == script.size()) {
+            view.text(">     the end");
+        }
+    }
+}

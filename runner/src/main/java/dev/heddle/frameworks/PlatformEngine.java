@@ -1,0 +1,162 @@
+package dev.heddle.frameworks;
+
+import dev.heddle.harness.suite.TestFramework;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult.Status;
+import dev.heddle.harness.suite.TestSelection;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.platform.engine.EngineExecutionListener;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+
+/**
+ * An engine of the JUnit Platform, such as Jupiter.
+ *
+ * <p>The engine is called without the platform's launcher. The class paths of tests rarely have one, and a launcher
+ * fits only the engines of its own version.
+ */
+final class PlatformEngine implements TestFramework {
+    /** The engines that only run the tests of other frameworks. */
+    private static final Set<String> INDIRECT =
+            Set.of("heddle", "junit-vintage", "junit-platform-suite", "scalatest", "specs2");
+
+    /** The number of segments that the id of a test class has: the engine and the class. */
+    private static final int CLASS_SEGMENTS = 2;
+
+    private final TestEngine engine;
+    private final PlatformRequests requests;
+
+    private PlatformEngine(TestEngine engine, PlatformRequests requests) {
+        this.engine = engine;
+        this.requests = requests;
+    }
+
+    /** Returns the engines on a class path, except Heddle's own. */
+    static List<TestFramework> all(ClassLoader loader) {
+        PlatformRequests requests = new PlatformRequests(loader);
+        List<TestFramework> all = new ArrayList<>();
+        for (Iterator<TestEngine> found = ServiceLoader.load(TestEngine.class, loader).iterator();;) {
+            try {
+                if (!found.hasNext()) {
+                    return all;
+                }
+                TestEngine engine = found.next();
+                if (!INDIRECT.contains(engine.getId())) {
+                    all.add(new PlatformEngine(engine, requests));
+                }
+            } catch (ServiceConfigurationError e) {
+                // Heddle's engine, and those on Heddle's class path, implement the interface of another class loader.
+                if (!String.valueOf(e.getMessage()).contains("not a subtype")) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Override
+    public boolean hasTests(Class<?> type) {
+        return TestDescriptor.containsTests(discover(type));
+    }
+
+    private TestDescriptor discover(Class<?> type) {
+        return engine.discover(requests.discovery(type), UniqueId.forEngine(engine.getId()));
+    }
+
+    @Override
+    public void run(Class<?> type, TestSelection selection, TestProgress progress) {
+        TestDescriptor root = discover(type);
+        Names names = Names.in(root);
+        for (TestDescriptor test : methods(root).toList()) {
+            if (selection.includes(names.of(test))) {
+                progress.planned(names.of(test));
+            } else {
+                test.removeFromHierarchy();
+            }
+        }
+        root.accept(TestDescriptor::prune);
+        engine.execute(requests.execution(root, new Reporter(progress, names)));
+    }
+
+    private static Stream<TestDescriptor> methods(TestDescriptor parent) {
+        return isMethod(parent) ? Stream.of(parent) : parent.getChildren().stream().flatMap(PlatformEngine::methods);
+    }
+
+    private static boolean isMethod(TestDescriptor descriptor) {
+        return descriptor.isTest() || descriptor.getSource().orElse(null) instanceof MethodSource;
+    }
+
+    /**
+     * The names of the tests of a class.
+     *
+     * @param overloaded the names that several methods have. Their parameters are added, as in {@code adds[int]}.
+     */
+    private record Names(Set<String> overloaded) {
+        static Names in(TestDescriptor root) {
+            Set<String> seen = new HashSet<>();
+            return new Names(methods(root).map(new Names(Set.of())::of).filter(name -> !seen.add(name))
+                    .collect(Collectors.toSet()));
+        }
+
+        String of(TestDescriptor test) {
+            String name = "";
+            List<UniqueId.Segment> segments = test.getUniqueId().getSegments();
+            int first = Math.min(CLASS_SEGMENTS, segments.size() - 1);
+            for (UniqueId.Segment segment : segments.subList(first, segments.size())) {
+                String[] parts = segment.getValue().split("[()]");
+                name += parts[0].startsWith("#") ? "[" + parts[0].substring(1) + "]"
+                        : (name.isEmpty() ? "" : ".") + parts[0];
+                name += overloaded.contains(name) ? "[" + (parts.length > 1 ? parts[1] : "") + "]" : "";
+            }
+            return name;
+        }
+    }
+
+    private record Reporter(TestProgress progress, Names names) implements EngineExecutionListener {
+        @Override
+        public void executionStarted(TestDescriptor descriptor) {
+            if (descriptor.isTest()) {
+                progress.started(names.of(descriptor));
+            }
+        }
+
+        @Override
+        public void executionFinished(TestDescriptor descriptor, TestExecutionResult result) {
+            Status status = switch (result.getStatus()) {
+                case SUCCESSFUL -> Status.PASSED;
+                case FAILED -> Status.FAILED;
+                case ABORTED -> Status.SKIPPED;
+            };
+            if (descriptor.isTest() || status != Status.PASSED) {
+                progress.finished(isMethod(descriptor) ? names.of(descriptor) : TestProgress.FIXTURE, status,
+                        result.getThrowable().orElse(null));
+            }
+        }
+
+        @Override
+        public void executionSkipped(TestDescriptor descriptor, String reason) {
+            methods(descriptor).forEach(test -> progress.finished(names.of(test), Status.SKIPPED, null));
+        }
+
+        @Override
+        public void dynamicTestRegistered(TestDescriptor descriptor) {
+            // The test is reported when it runs. Older versions of the interface have no default for this method.
+        }
+
+        @Override
+        public void reportingEntryPublished(TestDescriptor descriptor, ReportEntry entry) {
+            // Reports have no place for these entries.
+        }
+    }
+}

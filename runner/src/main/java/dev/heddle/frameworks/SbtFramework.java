@@ -1,0 +1,125 @@
+package dev.heddle.frameworks;
+
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.suite.TestFramework;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult.Status;
+import dev.heddle.harness.suite.TestSelection;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sbt.testing.AnnotatedFingerprint;
+import sbt.testing.Event;
+import sbt.testing.Fingerprint;
+import sbt.testing.Framework;
+import sbt.testing.Logger;
+import sbt.testing.NestedTestSelector;
+import sbt.testing.Runner;
+import sbt.testing.Selector;
+import sbt.testing.SubclassFingerprint;
+import sbt.testing.SuiteSelector;
+import sbt.testing.Task;
+import sbt.testing.TaskDef;
+import sbt.testing.TestSelector;
+
+/** A framework that implements sbt's test interface, such as ScalaTest. */
+final class SbtFramework implements TestFramework {
+    private final String name;
+    private final ClassLoader loader;
+
+    /** @param name the name of the class that implements {@link Framework} */
+    SbtFramework(String name, ClassLoader loader) {
+        this.name = name;
+        this.loader = loader;
+    }
+
+    private Framework create() {
+        try {
+            return (Framework) Class.forName(name, true, loader).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create " + name, e);
+        }
+    }
+
+    @Override
+    public boolean hasTests(Class<?> type) {
+        return Modifier.isPublic(type.getModifiers()) && !isAnnotated(type, "org.scalatest.DoNotDiscover")
+                && fingerprint(create(), type).isPresent();
+    }
+
+    private Optional<Fingerprint> fingerprint(Framework framework, Class<?> type) {
+        return Stream.of(framework.fingerprints()).filter(fingerprint -> matches(fingerprint, type)).findFirst();
+    }
+
+    private boolean matches(Fingerprint fingerprint, Class<?> type) {
+        if (fingerprint instanceof AnnotatedFingerprint annotated) {
+            return !annotated.isModule() && isAnnotated(type, annotated.annotationName());
+        }
+        SubclassFingerprint subclass = (SubclassFingerprint) fingerprint;
+        try {
+            return !subclass.isModule()
+                    && Class.forName(subclass.superclassName(), false, loader).isAssignableFrom(type)
+                    && Stream.of(type.getConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0);
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
+    }
+
+    private static boolean isAnnotated(Class<?> type, String annotation) {
+        return Stream.of(type.getAnnotations()).anyMatch(one -> one.annotationType().getName().equals(annotation));
+    }
+
+    /** Asks a suite of ScalaTest for its tests, which sbt's interface cannot do. */
+    @Override
+    public void list(Class<?> type, TestProgress progress) {
+        try {
+            Object names = type.getMethod("testNames").invoke(type.getConstructor().newInstance());
+            Class<?> collection = Class.forName("scala.collection.Set", false, loader);
+            ((String) collection.getMethod("mkString", String.class).invoke(names, "\n")).lines()
+                    .forEach(progress::planned);
+        } catch (ReflectiveOperationException unknown) {
+            // The tests stay unknown, and a failure counts for the whole class.
+        }
+    }
+
+    @Override
+    public void run(Class<?> type, TestSelection selection, TestProgress progress) {
+        Framework framework = create();
+        Selector[] selectors = selection.tests().isEmpty()
+                ? new Selector[] {new SuiteSelector()}
+                : selection.tests().stream().map(TestSelector::new).toArray(Selector[]::new);
+        TaskDef suite = new TaskDef(type.getName(), fingerprint(framework, type).orElseThrow(), true, selectors);
+        Runner runner = framework.runner(new String[0], new String[0], loader);
+        selection.tests().forEach(progress::planned);
+        startNext(progress);
+        execute(runner.tasks(new TaskDef[] {suite}), progress);
+        runner.done();
+    }
+
+    private static void execute(Task[] tasks, TestProgress progress) {
+        for (Task task : tasks) {
+            execute(task.execute(event -> report(event, progress), new Logger[0]), progress);
+        }
+    }
+
+    private static void report(Event event, TestProgress progress) {
+        Status status = switch (event.status()) {
+            case Success -> Status.PASSED;
+            case Failure, Error -> Status.FAILED;
+            default -> Status.SKIPPED;
+        };
+        String test = event.selector() instanceof TestSelector own ? own.testName()
+                : event.selector() instanceof NestedTestSelector nested ? nested.suiteId() + "." + nested.testName()
+                        : TestProgress.FIXTURE;
+        if (status == Status.FAILED || !test.equals(TestProgress.FIXTURE)) {
+            progress.finished(test, status, event.throwable().isDefined() ? event.throwable().get() : null);
+            startNext(progress);
+        }
+    }
+
+    /** Infers which test runs next, because sbt's interface reports only the end of a test. */
+    private static void startNext(TestProgress progress) {
+        progress.planned().stream().filter(test -> !progress.results().containsKey(test)).findFirst()
+                .ifPresent(progress::started);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.heddle.system;
+
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.internal.DefinedProperty;
+import dev.heddle.harness.invariant.Invariant;
+import java.util.List;
+
+/** The bridge from the engine's {@link Invariant}s, which are not stable, to the properties of the API. */
+public final class Invariants {
+
+    private Invariants() {}
+
+    /** Returns invariants as the arguments of {@link Scenario#check}. */
+    public static Property[] properties(Invariant... invariants) {
+        return properties(List.of(invariants));
+    }
+
+    /** Returns invariants as the arguments of {@link Scenario#check}. */
+    public static Property[] properties(List<Invariant> invariants) {
+        return invariants.stream().map(DefinedProperty::of).toArray(Property[]::new);
+    }
+}

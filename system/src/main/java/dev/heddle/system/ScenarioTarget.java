@@ -1,0 +1,98 @@
+package dev.heddle.system;
+
+import dev.heddle.api.Commands;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.Hooks;
+import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Preferences;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.world.TargetSystem;
+import dev.heddle.harness.world.World;
+import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.system.scenario.DefinedScenario;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A scenario as a target of the engine. */
+final class ScenarioTarget implements Target {
+
+    private final Definition definition;
+    private final Commands commands;
+    private final Function<World, TargetSystem> systems;
+
+    ScenarioTarget(DefinedScenario scenario, Plugin plugin) {
+        definition = scenario.definition();
+        definition.clientCommands().complete(scenario.loader(), plugin.addresses());
+        commands = definition.commands();
+        systems = plugin.prepare(scenario);
+    }
+
+    @Override
+    public List<String> nodes() {
+        return definition.nodes();
+    }
+
+    @Override
+    public List<Invariant> invariants() {
+        return invariants(false).toList();
+    }
+
+    /** Includes the invariants that the scenario skips, so that users can still select them. */
+    @Override
+    public List<Invariant> optionalInvariants() {
+        return Stream.concat(definition.optional.stream(), invariants(true)).toList();
+    }
+
+    private Stream<Invariant> invariants(boolean skipped) {
+        return GeneralInvariants.addedTo(definition.invariants).stream()
+                .filter(invariant -> definition.skipped.contains(invariant.id()) == skipped);
+    }
+
+    @Override
+    public Workload workload() {
+        return commands == null ? Workload.NONE : new ScenarioWorkload(commands);
+    }
+
+    @Override
+    public boolean needsNoCommands() {
+        return commands == null && definition.hasProcesses();
+    }
+
+    @Override
+    public int clients() {
+        return definition.clients;
+    }
+
+    @Override
+    public Set<FaultKind> faults() {
+        return Faults.with(definition.tolerates);
+    }
+
+    @Override
+    public Preferences preferences() {
+        return definition.preferences();
+    }
+
+    @Override
+    public int settleMillis() {
+        return Math.toIntExact(definition.fairEnd().toMillis());
+    }
+
+    @Override
+    public Predicate<Cluster> newReadiness() {
+        Predicate<Cluster> ready = definition.newReadiness();
+        return ready == null ? null : cluster -> Hooks.call("readyWhen", () -> ready.test(cluster));
+    }
+
+    @Override
+    public TargetSystem open(World world) {
+        return systems.apply(world);
+    }
+}

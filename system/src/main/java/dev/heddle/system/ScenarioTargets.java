@@ -1,0 +1,189 @@
+package dev.heddle.system;
+
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.Hooks;
+import dev.heddle.api.internal.ScenarioMethods;
+import dev.heddle.api.internal.ScenarioSetup;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.world.WorldOptions;
+import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.StaticState;
+import dev.heddle.system.scenario.DefinedScenario;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Creates targets from a user's method that returns a {@link Scenario}.
+ *
+ * <p>Each failure of the scenario is an {@link IllegalArgumentException} with a message of one line.
+ */
+public final class ScenarioTargets implements TargetFactory {
+    private final Class<?> type;
+    private final Method method;
+    private final Plugin plugin;
+    private final String name;
+    private ScenarioSetup declared;
+
+    /**
+     * Finds the scenario of a class.
+     *
+     * @param method the name of the method that returns it, or an empty text if there is only one
+     */
+    public ScenarioTargets(Class<?> type, String method, Plugin plugin) {
+        this.plugin = plugin;
+        this.type = type;
+        this.method = find(type, method);
+        this.method.setAccessible(true);
+        name = type.getName() + "." + this.method.getName();
+    }
+
+    private static Method find(Class<?> type, String name) {
+        Map<String, Method> scenarios = ScenarioMethods.of(type);
+        if (name.isEmpty() && scenarios.values().stream().anyMatch(m -> !m.isSynthetic())) {
+            scenarios.values().removeIf(Method::isSynthetic);
+        } else if (!name.isEmpty()) {
+            scenarios.keySet().retainAll(Set.of(name));
+        }
+        if (scenarios.isEmpty()) {
+            throw new IllegalArgumentException(name.isEmpty()
+                    ? type.getName() + " has no scenario: add a method without parameters that returns a "
+                            + Scenario.class.getName()
+                    : type.getName() + " has no method '" + name + "' without parameters that returns a "
+                            + Scenario.class.getName());
+        } else if (scenarios.size() > 1) {
+            throw new IllegalArgumentException(type.getName() + " has several scenarios; name one of them: "
+                    + scenarios.keySet().stream().map(other -> type.getName() + "#" + other).sorted()
+                            .collect(Collectors.joining(", ")));
+        }
+        return scenarios.values().iterator().next();
+    }
+
+    @Override
+    public List<Bug> bugs() {
+        return declared().knownBugs();
+    }
+
+    @Override
+    public List<Option> options() {
+        return declared().knownOptions();
+    }
+
+    /** Returns a setup in which the scenario has declared its bugs and options. */
+    private ScenarioSetup declared() {
+        if (declared == null) {
+            ScenarioSetup setup = ScenarioSetup.on(NetworkKind.FIFO);
+            try {
+                SimulatedJvm.define(new StaticState(), type.getClassLoader(), () -> define(setup));
+            } catch (IllegalArgumentException refused) {
+                // The scenario refuses this setup. The error is reported when the target is created.
+            }
+            declared = setup;
+        }
+        return declared;
+    }
+
+    @Override
+    public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
+        StaticState statics = new StaticState();
+        return SimulatedJvm.define(
+                statics, type.getClassLoader(),
+                () -> create(new ScenarioSetup(nodes, network, bugs, options), statics));
+    }
+
+    private Target create(ScenarioSetup setup, StaticState statics) {
+        Scenario scenario = Definition.collectStandIns(() -> define(setup));
+        if (scenario == null) {
+            throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
+        }
+        Definition definition = Definition.of(scenario);
+        Target target = new ScenarioTarget(new DefinedScenario(definition, type.getClassLoader(), statics), plugin);
+        WorldOptions.checkNames(target.nodes());
+        // Refuses an invalid weight, share or clock skew.
+        target.preferences();
+        checkInvariants(definition);
+        return target;
+    }
+
+    private static void checkInvariants(Definition scenario) {
+        List<String> ids = Stream.of(scenario.invariants, scenario.optional, GeneralInvariants.all())
+                .flatMap(List::stream)
+                .map(invariant -> Hooks.required("the id of " + invariant.getClass().getName(), invariant::id))
+                .toList();
+        Set<String> seen = new HashSet<>();
+        for (Invariant invariant : scenario.invariants) {
+            // Both answersEachCommand and answersAgain report their violations under this id.
+            if (!seen.add(invariant.id()) && !invariant.id().equals("no-progress")) {
+                throw new IllegalArgumentException(
+                        "two properties are named '" + invariant.id() + "'; give each its own name");
+            }
+        }
+        for (Invariant invariant : scenario.optional) {
+            if (invariant.within() != null && invariant.within().compareTo(scenario.fairEnd()) > 0) {
+                throw new IllegalArgumentException("the property '" + invariant.id() + "' needs a longer fair end than"
+                        + " the scenario has; add settles(…) with its deadline, or pass it to check");
+            }
+        }
+        for (String skipped : scenario.skipped) {
+            if (!ids.contains(skipped)) {
+                throw new IllegalArgumentException(
+                        "skipInvariants: unknown invariant '" + skipped + "'" + Likeness.hint(skipped, ids));
+            }
+        }
+    }
+
+    private Scenario define(ScenarioSetup setup) {
+        try {
+            Object instance = Modifier.isStatic(method.getModifiers()) ? null : newInstance();
+            Object[] arguments = Stream.of(method.getParameterTypes())
+                    .map(parameter -> parameter == Setup.class ? setup : newInstance())
+                    .toArray();
+            Scenario scenario = (Scenario) method.invoke(instance, arguments);
+            if (scenario != null) {
+                Definition.of(scenario).apply(setup);
+            }
+            return scenario;
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof IllegalArgumentException refused) {
+                String causes = CauseChain.causes(refused, Throwable::toString);
+                throw causes.isEmpty() ? refused : new IllegalArgumentException(refused.getMessage() + causes, refused);
+            }
+            throw refusal(name, e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private Object newInstance() {
+        try {
+            var constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        } catch (InvocationTargetException e) {
+            throw refusal("the constructor of " + type.getName(), e.getCause());
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw new IllegalArgumentException(type.getName() + " cannot be created: make the method "
+                    + method.getName() + " static, or add a constructor without parameters", e);
+        }
+    }
+
+    private static IllegalArgumentException refusal(String hook, Throwable thrown) {
+        return new IllegalArgumentException(HookError.threw(hook, thrown).getMessage(), thrown);
+    }
+}

@@ -1,0 +1,14 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.Client;
+import dev.heddle.harness.delivery.Message;
+import java.util.function.Function;
+
+/**
+ * A client's command that has reached its process.
+ *
+ * @param path the path of the receiving actor without its first slash, or an empty text
+ * @param contents creates the message, given the client that gets its answer
+ * @param sinceNanos the virtual time of its arrival
+ */
+public record ArrivedCommand(Message arrived, String path, Function<Client, Object> contents, long sinceNanos) {}

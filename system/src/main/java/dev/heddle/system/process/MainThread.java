@@ -1,0 +1,103 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.Port;
+import java.util.List;
+
+/** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
+final class MainThread {
+    /** The number of lines of the application's log that are shown if its start fails. */
+    private static final int OUTPUT_LINES = 5;
+
+    private final ProcessHost host;
+    private final Reception reception;
+    private final Definition scenario;
+    private final Node node;
+    private final Port port;
+    private boolean ended;
+
+    MainThread(ProcessHost host, Reception reception, Definition scenario) {
+        this.host = host;
+        this.reception = reception;
+        this.scenario = scenario;
+        node = host.process().node();
+        port = host.process().jvm().port();
+    }
+
+    void start() {
+        host.process().run(node.endpoint(), this::run);
+    }
+
+    /** Returns the receiver of commands that a launcher has chosen, or null. */
+    private Object startApplication() throws Exception {
+        ProcessSpec spec = (ProcessSpec) scenario.specs().get(node.index());
+        spec.properties().forEach(System::setProperty);
+        if (scenario.launcher != null) {
+            return scenario.launcher.get();
+        }
+        reception.open();
+        spec.main().run();
+        return null;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Throwable> E unchecked(Throwable thrown) throws E {
+        throw (E) thrown;
+    }
+
+    private void run() {
+        Object started;
+        try {
+            started = startApplication();
+        } catch (PowerLoss | HookError known) {
+            throw known;
+        } catch (Throwable thrown) {
+            if (host.isStopping()) {
+                host.restart();
+                return;
+            } else if (!isScenarioAtFault()) {
+                throw MainThread.<RuntimeException>unchecked(thrown);
+            }
+            String output = recentOutput("");
+            throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
+        } finally {
+            ended = true;
+        }
+        boolean idle = !host.resident.isActive() && !host.process().hasThreads();
+        if (idle && port.faultFree() && scenario.identicalNodes) {
+            throw HookError.wrong("the application on " + node.name(), "has ended: it started no actor system, and no"
+                    + " thread other than daemons" + recentOutput("; "));
+        }
+        host.hasStarted(started);
+        reception.open();
+        if (idle || host.hasEnded()) {
+            host.restart();
+        }
+    }
+
+    /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
+    private boolean isScenarioAtFault() {
+        return !ended && node.incarnation() == 1 && (port.faultFree() || !host.resident.isActive());
+    }
+
+    /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
+    void exits(int status) {
+        if (status != 0 && isScenarioAtFault()) {
+            throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput("; "));
+        }
+    }
+
+    private String hook() {
+        return "the start of " + node.name();
+    }
+
+    private String recentOutput(String separator) {
+        List<String> lines = port.log().recent();
+        return lines.isEmpty() ? "" : separator + "the application's last output: "
+                + String.join(" | ", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
+    }
+}

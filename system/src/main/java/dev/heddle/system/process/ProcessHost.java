@@ -1,0 +1,85 @@
+package dev.heddle.system.process;
+
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.EnvironmentTimer;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.concurrent.TimeUnit;
+
+/** One process of a node, with its life cycle. The node restarts when the process has ended, as a pod does. */
+public final class ProcessHost {
+
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    final Resident resident;
+    private final SimulatedProcess process;
+    private final World world;
+    private boolean starting = true;
+    /** True once the process has been asked to end. */
+    private boolean signaled;
+
+    ProcessHost(SimulatedProcess process, World world, Deployment deployment) {
+        this.process = process;
+        this.world = world;
+        resident = deployment.start(this);
+        process.onThreadEnd(this::restartIfEnded);
+    }
+
+    public SimulatedProcess process() {
+        return process;
+    }
+
+    /** Returns true while the start-up code runs. */
+    public boolean isStarting() {
+        return starting;
+    }
+
+    void hasStarted(Object result) {
+        starting = false;
+        resident.started(result);
+    }
+
+    /**
+     * Returns true if the process leaves its group, or was paused during its start, so that start-up timeouts may
+     * expire. In both cases, failures are expected and lead to a restart.
+     */
+    public boolean isStopping() {
+        return starting && process.node().wasPaused() || resident.isLeaving();
+    }
+
+    boolean hasEnded() {
+        return resident.hasEnded(signaled || !starting && !process.hasThreads());
+    }
+
+    /** Restarts the node if the process has nothing left to do. */
+    public void restartIfEnded() {
+        if (hasEnded()) {
+            restart();
+        }
+    }
+
+    /** Asks the process to end, as the signal {@code SIGTERM} does. */
+    void shutDown() {
+        later("SIGTERM", 0, () -> {
+            signaled = true;
+            if (!resident.shutDown()) {
+                restart();
+            }
+        });
+    }
+
+    void restart() {
+        restartAfter(RESTART_NANOS);
+    }
+
+    void restartAfter(long nanos) {
+        later("restart", nanos, () -> {
+            world.operator().crash(process.node());
+            world.operator().start(process.node());
+        });
+    }
+
+    /** Runs an action of the environment after some virtual time, unless the node has crashed by then. */
+    public void later(String name, long nanos, Runnable action) {
+        world.port().arm(new EnvironmentTimer(process.node(), name, world.nowNanos() + nanos, action));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.ProcessSpec;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.NodeProcess;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.files.NodeFiles;
+import dev.heddle.system.scenario.DefinedScenario;
+import dev.heddle.system.scenario.ScenarioSystem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** A system under test in which each node is a process that runs the application's start-up code. */
+public final class ProcessSystem extends ScenarioSystem {
+
+    /**
+     * The longest time that a JVM needs to reach the main method. Each start draws its own time, so that the periodic
+     * timers of different nodes do not fire at the same moment.
+     */
+    private static final int MAX_START_MICROS = 1_000_000;
+
+    private final List<NodeFiles> files = new ArrayList<>();
+    /** The running process of each node, or null. */
+    private final ProcessHost[] hosts;
+    private final Reception[] receptions;
+    private final Deployment deployment;
+
+    /** @param plugin creates the plug-in's part of the system */
+    public ProcessSystem(DefinedScenario scenario, World world, Function<SimulatedJvm, Deployment> plugin) {
+        super(scenario, world);
+        if (!world.simulated() || world.udp()) {
+            throw HookError.wrong("the scenario", "has processes, which need simulated time and the"
+                    + " fifo network; remove --timing and --network");
+        }
+        world.nodes().forEach(node -> files.add(SimulatedJvm.outside(() -> new NodeFiles(scenario.loader()))));
+        hosts = new ProcessHost[world.size()];
+        receptions = new Reception[world.size()];
+        deployment = plugin.apply(jvm);
+    }
+
+    @Override
+    protected void startNode(Node node) {
+        long seed = world.port().random().nextLong();
+        SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
+        process.runsOnOwnMachine(
+                files.get(node.index()), ((ProcessSpec) definition.specs().get(node.index())).environment());
+        ProcessHost host = new ProcessHost(process, world, deployment);
+        hosts[node.index()] = host;
+        receptions[node.index()] = new Reception(host, definition);
+        MainThread main = new MainThread(host, receptions[node.index()], definition);
+        node.handle((NodeProcess) host::shutDown);
+        process.onExit((status, orderly) -> {
+            main.exits(status);
+            if (orderly) {
+                host.shutDown();
+            } else {
+                host.restartAfter(0);
+            }
+        });
+        jvm.becomesConcurrent();
+        long micros = world.size() == 1 ? 0 : Math.floorMod(seed, MAX_START_MICROS);
+        host.later("main", TimeUnit.MICROSECONDS.toNanos(micros), main::start);
+    }
+
+    @Override
+    protected void stopNode(Node node) {
+        // There is no host if a service has failed to start.
+        if (hosts[node.index()] != null) {
+            hosts[node.index()].resident.crashed();
+        }
+        hosts[node.index()] = null;
+        receptions[node.index()] = null;
+    }
+
+    @Override
+    protected Message message(Endpoint client, Node node, String text, int operation) {
+        // Parse the text now, so that an invalid command is refused even if the node is down.
+        contents(text, definition.clientCommands().nobody());
+        String path = receiver(text);
+        return new CommandMessage(client, node.endpoint(), text, arrived -> receptions[node.index()]
+                .accept(new ArrivedCommand(arrived, path, sender -> contents(text, sender), world.nowNanos())));
+    }
+
+    @Override
+    public NodeView view(Node node) {
+        ProcessHost host = hosts[node.index()];
+        return host == null || !host.resident.isActive() && host.isStarting() ? null : host.resident.view();
+    }
+
+    @Override
+    public boolean isInHandler(Node node, Object state) {
+        return hosts[node.index()].resident.isInHandler(state);
+    }
+
+    @Override
+    public boolean terminated(Node node) {
+        return hosts[node.index()].hasEnded();
+    }
+
+    @Override
+    public void reset() {
+        services.reset();
+        deployment.reset();
+        close();
+    }
+
+    @Override
+    public void close() {
+        SimulatedJvm.runOutside(() -> files.forEach(NodeFiles::clear));
+        jvm.reset(newStatics(world::seed, false));
+    }
+}

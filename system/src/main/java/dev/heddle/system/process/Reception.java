@@ -1,0 +1,111 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.scenario.ScenarioSystem;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The entry point of one process for clients' commands. A request goes to the HTTP server, and any other command to an
+ * actor. A command waits until the application can take it.
+ */
+final class Reception {
+
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The time after which a receiver that does not exist counts as a mistake in the scenario. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final ProcessHost host;
+    private final SimulatedProcess process;
+    private final Definition scenario;
+    private final Port port;
+    private final List<ArrivedCommand> waiting = new ArrayList<>();
+    private boolean open;
+
+    Reception(ProcessHost host, Definition scenario) {
+        this.host = host;
+        this.scenario = scenario;
+        process = host.process();
+        port = process.jvm().port();
+    }
+
+    /** Accepts commands from now on, beginning with those that have waited. */
+    void open() {
+        open = true;
+        while (!waiting.isEmpty()) {
+            send(waiting.remove(0), false);
+        }
+    }
+
+    void accept(ArrivedCommand command) {
+        if (open) {
+            process.run(command.arrived().to(), () -> send(command, true));
+        } else {
+            waiting.add(command);
+        }
+    }
+
+    private void send(ArrivedCommand command, boolean arriving) {
+        HttpCommand request = command.path().isEmpty()
+                ? HttpCommand.of(command.contents().apply(scenario.clientCommands().nobody()))
+                : null;
+        if (request != null && (!host.resident.hasEntry() || !serverPorts().isEmpty())) {
+            request(command, request);
+        } else if (!host.resident.deliver(command, arriving)) {
+            retry(command, "an actor " + (command.path().isEmpty() ? "system" : "at /" + command.path()));
+        }
+    }
+
+    private void request(ArrivedCommand command, HttpCommand request) {
+        TcpNetwork tcp = process.jvm().tcp();
+        List<Integer> ports = request.port() == 0
+                ? serverPorts()
+                : tcp.portsOf(process.node()).stream().filter(one -> one == request.port()).toList();
+        if (ports.size() > 1) {
+            throw HookError.wrong("a command for an HTTP server", "names no port, and the application listens on "
+                    + ports + "; put the port before the path, as in GET :8080/seats/7");
+        } else if (ports.isEmpty()) {
+            retry(command, request.port() == 0 ? "an HTTP server" : "a server on the port " + request.port());
+        } else {
+            request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
+                    response -> answer(command.arrived(),
+                            new HttpAnswer(Integer.parseInt(response.word(1)), response.text())));
+        }
+    }
+
+    private void answer(Message command, HttpAnswer answer) {
+        Endpoint from = SimulatedThread.currentOwner();
+        if (from != null) {
+            port.respond(new Response(from, command.from(), command.operation(),
+                    ScenarioSystem.responseText(scenario.commands(), answer),
+                    answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR));
+        }
+    }
+
+    private List<Integer> serverPorts() {
+        return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !host.resident.usesPort(one))
+                .toList();
+    }
+
+    /** Tries the command again after a second, because the application may still be starting. */
+    private void retry(ArrivedCommand command, String receiver) {
+        if (port.faultFree() && port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS) {
+            throw HookError.wrong("the command " + command.arrived().text(), "needs " + receiver + ", but "
+                    + process.node().name() + " has none after a minute; correct the command, or send it to other"
+                    + " nodes");
+        }
+        host.later("connection", RETRY_NANOS, () -> process.run(command.arrived().to(), () -> send(command, false)));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.internal.ProcessView;
+
+/** The part of a plug-in that lives in one process. The defaults describe a process without a plug-in. */
+public interface Resident {
+
+    /** Returns true once the application has started the library. */
+    default boolean isActive() {
+        return false;
+    }
+
+    /** Called when the start-up code has returned, with its result or null. */
+    default void started(Object result) {}
+
+    /** Returns true while the process leaves its group, so that failures are expected and lead to a restart. */
+    default boolean isLeaving() {
+        return false;
+    }
+
+    /**
+     * Returns true if the library has ended, and the process with it.
+     *
+     * @param idle true if the process was asked to end, or has no threads left that keep a JVM alive
+     */
+    default boolean hasEnded(boolean idle) {
+        return false;
+    }
+
+    /** Begins an orderly shutdown. Returns false if there is nothing to shut down. */
+    default boolean shutDown() {
+        return false;
+    }
+
+    /** Called after the process has ended. */
+    default void crashed() {}
+
+    /** Returns true if the start-up code has named an actor that gets all commands. */
+    default boolean hasEntry() {
+        return false;
+    }
+
+    /** Returns true if the library listens on a port, which is then not the application's HTTP server. */
+    default boolean usesPort(int port) {
+        return false;
+    }
+
+    /**
+     * Passes a command to an actor. Returns false if that actor does not exist yet.
+     *
+     * @param arriving true if the command has arrived in this step, and false if it has waited
+     */
+    default boolean deliver(ArrivedCommand command, boolean arriving) {
+        return false;
+    }
+
+    default ProcessView view() {
+        return ProcessView.EMPTY;
+    }
+
+    /** Returns true if the actor with this state waits in the middle of a handler. */
+    default boolean isInHandler(Object state) {
+        return false;
+    }
+}

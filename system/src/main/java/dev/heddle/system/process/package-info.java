@@ -1,0 +1,2 @@
+/** Scenarios whose nodes are processes. */
+package dev.heddle.system.process;

@@ -1,0 +1,12 @@
+package dev.heddle.system.scenario;
+
+import dev.heddle.api.internal.Definition;
+import dev.heddle.jvm.StaticState;
+
+/**
+ * A scenario whose method has run.
+ *
+ * @param loader the class loader of the application
+ * @param statics the static state after the scenario's method has returned
+ */
+public record DefinedScenario(Definition definition, ClassLoader loader, StaticState statics) {}

@@ -1,0 +1,48 @@
+package dev.heddle.system.service;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.function.Consumer;
+
+/** A message between a node and an external service: an answer on its way, or a request to a database. */
+public final class ServiceExchange extends Task {
+    private final SimulatedProcess process;
+    private final String text;
+    private final Runnable arrives;
+    private final Consumer<Throwable> fails;
+
+    /** @param fails ends the call with an exception instead of the answer */
+    public ServiceExchange(
+            SimulatedProcess process, Endpoint caller, String text, Runnable arrives, Consumer<Throwable> fails) {
+        super(caller);
+        this.process = process;
+        this.text = text;
+        this.arrives = arrives;
+        this.fails = fails;
+    }
+
+    @Override
+    public boolean isServiceExchange() {
+        return true;
+    }
+
+    @Override
+    protected void perform() {
+        process.run(owner(), () -> {
+            try {
+                process.jvm().port().enters();
+            } catch (InjectedException lost) {
+                fails.accept(lost);
+                return;
+            }
+            arrives.run();
+        });
+    }
+
+    @Override
+    protected String describe() {
+        return text;
+    }
+}

@@ -1,0 +1,201 @@
+package dev.heddle.system.testing;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult;
+import dev.heddle.harness.world.TargetSystem;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.EnvironmentTimer;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.files.NodeFiles;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** A JVM whose main thread runs tests. Each execution has a new process, with new static fields. */
+final class TestSystem implements TargetSystem {
+    /** The virtual time after which a test counts as hanging. */
+    private static final long PATIENCE_MINUTES = 10;
+
+    private final TestProgram program;
+    private final String focus;
+    private final World world;
+    private final BiConsumer<SimulatedProcess, TestProgram> plugin;
+    private final NodeFiles files;
+    private final StaticState initial = new StaticState();
+    private final SimulatedJvm jvm;
+
+    private SimulatedProcess process;
+    private TestProgress progress;
+    private Thread main;
+    private boolean over;
+
+    /** The number of results before the running test. */
+    private int finished;
+
+    /** The step and the time at which the running test began. */
+    private long sinceStep;
+    private long sinceNanos;
+
+    /** True if the running test was interrupted, because it hangs. */
+    private boolean interrupted;
+
+    TestSystem(TestProgram program, String focus, World world, BiConsumer<SimulatedProcess, TestProgram> plugin) {
+        this.plugin = plugin;
+        files = SimulatedJvm.outside(() -> new NodeFiles(program.loader()));
+        this.program = program;
+        this.focus = focus;
+        this.world = world;
+        world.deviations().enable();
+        jvm = new SimulatedJvm(world, program.loader(), initial);
+    }
+
+    @Override
+    public void start(Node node) {
+        progress = program.begin(world.history()::steps);
+        over = false;
+        beginTest();
+        process = jvm.start(node, initial.restarted(world::seed, false));
+        process.runsOnOwnMachine(files, Map.of());
+        plugin.accept(process, program);
+        process.onRefusal(progress::refused);
+        process.onCatch(world.log().recording() ? this::caught : null);
+        jvm.becomesConcurrent();
+        arm("main", world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));
+        armTimeLimit();
+    }
+
+    private void runTests() {
+        main = Thread.currentThread();
+        try {
+            program.run();
+        } catch (PowerLoss | HookError known) {
+            throw known;
+        } catch (Throwable thrown) {
+            progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, thrown);
+        }
+        end(true);
+    }
+
+    private void caught(Throwable thrown) {
+        progress.caught(thrown);
+        world.log().add(LogLine.CAUGHT, thrown.getClass().getSimpleName(), null);
+    }
+
+    private void end(boolean returned) {
+        progress.ended(returned);
+        over = true;
+    }
+
+    private void beginTest() {
+        finished = progress.count();
+        sinceStep = world.history().steps();
+        sinceNanos = world.nowNanos();
+        interrupted = false;
+    }
+
+    @Override
+    public boolean isFinished() {
+        if (progress == null) {
+            return false;
+        } else if (finished != progress.count()) {
+            beginTest();
+            over |= progress.results().containsKey(focus);
+        } else if (world.history().steps() - sinceStep > maxSteps()) {
+            String what = "the test took more than " + Quantity.of(maxSteps(), "step")
+                    + (world.history().current() instanceof Pending last ? ", the last in " + last.receiver() : "");
+            progress.refused(UncontrolledBehavior.overLimit(
+                    what, "send fewer messages, or stop actors that keep each other busy", whereMainWaits(what)));
+            end(false);
+        }
+        return over;
+    }
+
+    private long maxSteps() {
+        return TestProgram.MAX_STEPS * TestProgram.patience(world.seed());
+    }
+
+    private void armTimeLimit() {
+        arm("time-limit", sinceNanos + TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES), this::checkTimeLimit);
+    }
+
+    /** Interrupts a test that hangs, so that the next can run. Ends the execution if that has not helped. */
+    private void checkTimeLimit() {
+        if (world.nowNanos() - sinceNanos < TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES)) {
+            armTimeLimit();
+        } else if (interrupted) {
+            end(false);
+        } else {
+            progress.hangs(whereMainWaits(
+                    "the test hangs: it still waits after " + PATIENCE_MINUTES + " minutes of virtual time"));
+            interrupted = true;
+            sinceNanos = world.nowNanos();
+            armTimeLimit();
+            process.run(process.node().endpoint(), main::interrupt);
+        }
+    }
+
+    private Throwable whereMainWaits(String message) {
+        Throwable where = new TimeoutException(message);
+        where.setStackTrace(Stream.of(main.getStackTrace())
+                .dropWhile(frame -> !frame.getClassName().equals(SimulatedThread.class.getName()))
+                .toArray(StackTraceElement[]::new));
+        return where;
+    }
+
+    private void arm(String name, long dueNanos, Runnable action) {
+        world.port().arm(new EnvironmentTimer(process.node(), name, dueNanos, action));
+    }
+
+    @Override
+    public void abandon(Node node) {
+        jvm.abandon(node);
+    }
+
+    @Override
+    public void observe(Runnable engine) {
+        jvm.runEngine(engine);
+    }
+
+    @Override
+    public void stop(Node node) {
+        process = null;
+        progress = null;
+    }
+
+    @Override
+    public Message command(Endpoint client, Node node, String text, int operation) {
+        throw new IllegalArgumentException("unexpected command \"" + text + "\": tests take no commands");
+    }
+
+    @Override
+    public NodeView view(Node node) {
+        return null;
+    }
+
+    @Override
+    public void reset() {
+        SimulatedJvm.runOutside(files::clear);
+        jvm.reset(initial);
+    }
+
+    @Override
+    public void close() {
+        reset();
+    }
+}

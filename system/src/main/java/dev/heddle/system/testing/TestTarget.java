@@ -1,0 +1,48 @@
+package dev.heddle.system.testing;
+
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.world.TargetSystem;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** The target that runs some tests. */
+public final class TestTarget implements Target {
+    private final TestProgram program;
+    private final String focus;
+    private final BiConsumer<SimulatedProcess, TestProgram> plugin;
+
+    /**
+     * @param focus the test whose failure is a violation and whose end ends the execution; empty for none
+     * @param plugin is called for each new process
+     */
+    public TestTarget(TestProgram program, String focus, BiConsumer<SimulatedProcess, TestProgram> plugin) {
+        this.plugin = plugin;
+        this.program = program;
+        this.focus = focus;
+        LoggingBackend.start(program.loader());
+    }
+
+    @Override
+    public List<String> nodes() {
+        return List.of(TestProgram.NODE);
+    }
+
+    @Override
+    public List<Invariant> invariants() {
+        return focus.isEmpty() ? List.of() : List.of(program.passes(focus));
+    }
+
+    @Override
+    public boolean needsNoCommands() {
+        return true;
+    }
+
+    @Override
+    public TargetSystem open(World world) {
+        return new TestSystem(program, focus, world, plugin);
+    }
+}

@@ -1,0 +1,158 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.console.TerminalConsole;
+import dev.heddle.cli.option.InvariantOption;
+import dev.heddle.cli.option.TargetOptions;
+import dev.heddle.debugger.DebuggerException;
+import dev.heddle.debugger.Session;
+import dev.heddle.debugger.UnrepeatableException;
+import dev.heddle.debugger.command.Interpreter;
+import dev.heddle.debugger.command.Screen;
+import dev.heddle.debugger.command.Style;
+import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.fuzz.Heartbeat;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code heddle debug}: steps through one execution, forwards and backwards. */
+@Command(name = "debug", description = "Step through an execution, forwards and backwards, and change it.")
+final class DebugCommand extends Subcommand {
+    @Parameters(paramLabel = "SCHEDULE|TARGET", description = "A saved schedule, or a target.")
+    private String subject;
+
+    @Mixin
+    private TargetOptions configuration;
+
+    @Option(names = "--seed", paramLabel = "N", description = "The seed of a new execution (default: 1).")
+    private long seed = 1;
+
+    @Option(names = "--at", paramLabel = "N", description = "Start after step N of the schedule (default: 0).")
+    private int at;
+
+    @Mixin
+    private InvariantOption invariants;
+
+    @Override
+    public Integer call() {
+        if (output().json()) {
+            throw new UsageException(
+                    "debug is interactive and has no --json; use 'replay --json' for the result of a schedule");
+        }
+        Schedule schedule = configuration.schedule(subject, environment().catalog().names());
+        Header given = schedule == null ? configuration.header(subject, seed) : schedule.header();
+        Header asked = given.withChecks(invariants.in(given.checks()));
+        try (ResolvedTarget opened = schedule == null
+                ? environment().open(asked, configuration)
+                : environment().open(asked, configuration.classPath())) {
+            if (schedule != null) {
+                opened.checkNames(subject, schedule);
+            }
+            // The watchdog does not count the time spent waiting for input.
+            Heartbeat heartbeat = new Heartbeat();
+            return HangGuard.call(
+                    () -> debug(opened, schedule == null ? List.of() : schedule.events(), heartbeat), heartbeat);
+        }
+    }
+
+    private int debug(ResolvedTarget opened, List<Event> events, Heartbeat heartbeat) {
+        Header header = opened.header();
+        RunOptions options =
+                RunOptions.on(header.network()).withTiming(header.timing()).withMaxDeliveries(Long.MAX_VALUE);
+        try (Coordinator coordinator =
+                new Coordinator(opened.target(), opened.target().invariants(opened.invariants()), options)) {
+            heartbeat.of(coordinator);
+            status().begins("replaying " + subject);
+            Session session = new Session(coordinator, opened.target(), header, events);
+            session.goTo(at);
+            readCommands(session, events.size());
+            boolean rejected = session.timeline().outcome() instanceof Outcome.Rejected
+                    && session.position() == session.timeline().size();
+            return rejected ? ExitCode.REJECTED : ExitCode.OK;
+        } catch (DebuggerException e) {
+            throw new UsageException(e.getMessage(), e);
+        } catch (UnrepeatableException e) {
+            output().remark(e.getMessage());
+            return ExitCode.DIVERGED;
+        }
+    }
+
+    private void readCommands(Session session, int events) {
+        status().clear();
+        try (TerminalConsole terminal = terminal(session)) {
+            Screen screen = terminal != null ? terminal : (style, line) -> output().line(line);
+            Interpreter interpreter = new Interpreter(session, screen);
+            if (!output().quiet()) {
+                greet(session, events, screen);
+                interpreter.where();
+            }
+            if (terminal != null) {
+                terminal.run(interpreter);
+            } else {
+                runScript(interpreter);
+            }
+        } catch (UncheckedIOException e) {
+            throw new UsageException("cannot read standard input: " + e.getCause().getMessage(), e);
+        }
+    }
+
+    /** Opens the terminal. Returns null if no terminal is available. */
+    private TerminalConsole terminal(Session session) {
+        try {
+            return Environment.hasTerminal() ? new TerminalConsole(session::interrupt) : null;
+        } catch (IOException | IllegalStateException e) {
+            output().remark("the terminal cannot be used (" + e.getMessage() + "); line editing is off");
+            return null;
+        }
+    }
+
+    private void greet(Session session, int events, Screen screen) {
+        Header header = session.header();
+        screen.show(Style.TEXT, header.target()
+                + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs()))
+                + ", " + Quantity.of(header.nodes(), "node") + ", " + header.network().id() + ", seed " + header.seed()
+                + (events == 0 ? "; 'boot' starts the nodes, 'help' lists all commands"
+                        : "; at the end, " + Session.ending(session.timeline()) + "; 'help' lists the commands"));
+        long skipped = session.timeline().script().stream()
+                .filter(entry -> !entry.done() && !entry.event().last())
+                .count();
+        if (skipped > 0) {
+            screen.show(Style.NOTE, skipped + " of " + Quantity.of(events, "event")
+                    + (skipped == 1 ? " is not possible or comes" : " are not possible or come") + " after the end;"
+                    + " 'list all' marks them");
+        }
+    }
+
+    /** Runs the commands from standard input. An invalid command ends the session. */
+    private void runScript(Interpreter interpreter) {
+        Iterator<String> script = new BufferedReader(new InputStreamReader(environment().in(), StandardCharsets.UTF_8))
+                .lines().iterator();
+        boolean goesOn = true;
+        for (int number = 1; goesOn && script.hasNext(); number++) {
+            String line = script.next();
+            try {
+                goesOn = interpreter.execute(line);
+            } catch (DebuggerException e) {
+                throw new UsageException("line " + number + " ('" + line.strip() + "'): " + e.getMessage(), e);
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.report.JsonParts;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Launch;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Reports errors as one line, an exit code and, with {@code --json}, an object. */
+record ErrorReporter(Output output) implements IParameterExceptionHandler, IExecutionExceptionHandler {
+    @Override
+    public int handleParseException(ParameterException e, String[] args) {
+        return handleExecutionException(e, e.getCommandLine(), null);
+    }
+
+    @Override
+    public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            String first = unmatched.getUnmatched().get(0);
+            return refused(new Unmatched(first, unmatched.getCommandLine()).message(), command, e);
+        } else if (e instanceof ParameterException) {
+            // Only the first line of picocli's message is useful for users.
+            return refused(firstLower(e.getMessage().lines().findFirst().orElse("")), command, e);
+        } else if (e instanceof UsageException) {
+            return refused(e.getMessage(), null, e);
+        } else if (e instanceof UncontrolledException rejected) {
+            return rejected(rejected.behavior());
+        }
+        return unexpected(e);
+    }
+
+    /** Reports a target that did something uncontrolled before the run began. */
+    private int rejected(UncontrolledBehavior uncontrolled) {
+        output.remark("rejected: " + uncontrolled.what());
+        uncontrolled.details().forEach(output::note);
+        output.rejected(uncontrolled.what(), JsonParts.rejected(uncontrolled));
+        return ExitCode.REJECTED;
+    }
+
+    /** Reports a call of {@code System.exit} that was not intercepted, such as a reflective call. */
+    void exited(Throwable caller) {
+        rejected(new UncontrolledBehavior(
+                "the application called System.exit", "remove the call: Heddle runs in the same process", caller));
+    }
+
+    /** Reports an unexpected error, which is a defect of Heddle unless the scenario's own code threw it. */
+    int unexpected(Throwable e) {
+        if (e instanceof HookError) {
+            return refused(e.getMessage(), null, e);
+        }
+        String report = internal(e);
+        output.remark(report);
+        output.failed(ExitCode.INTERNAL, report);
+        return ExitCode.INTERNAL;
+    }
+
+    /** Prints or saves the stack trace of an internal error. Returns one line about the error. */
+    String internal(Throwable e) {
+        return "internal error: " + oneLine(e.toString()) + "; this is a bug in Heddle; please report it with "
+                + stack(e) + " and the command line: " + Launch.commandLine(output.argumentsWithSeed());
+    }
+
+    private int refused(String message, CommandLine command, Throwable e) {
+        String line = oneLine(message);
+        String help = command == null || line.contains("(known: ")
+                ? ""
+                : " (see " + command.getCommandSpec().qualifiedName() + " --help)";
+        output.remark(line + help);
+        if (output.debug()) {
+            e.printStackTrace(output.err());
+        }
+        output.failed(ExitCode.USAGE, line);
+        return ExitCode.USAGE;
+    }
+
+    private String stack(Throwable e) {
+        StringWriter text = new StringWriter();
+        e.printStackTrace(new PrintWriter(text, true));
+        if (output.debug()) {
+            output.err().print(text);
+            return "the stack trace above";
+        }
+        try {
+            Path file = Files.createTempFile("heddle-error-", ".log");
+            Files.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+            return "the stack trace in " + file;
+        } catch (IOException | Error unwritable) {
+            // The JDK cannot create temporary files if the application has removed its security providers.
+            return "the stack trace that --debug prints";
+        }
+    }
+
+    private static String firstLower(String message) {
+        return message.isEmpty() ? message : Character.toLowerCase(message.charAt(0)) + message.substring(1);
+    }
+
+    private static String oneLine(String message) {
+        return message.strip().replaceAll("\\s*\\R\\s*", " ");
+    }
+}

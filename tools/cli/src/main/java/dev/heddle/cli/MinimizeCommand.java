@@ -1,0 +1,109 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.option.CheckOptions;
+import dev.heddle.cli.option.ClassPathOption;
+import dev.heddle.cli.option.DurationOption;
+import dev.heddle.cli.option.JobsOption;
+import dev.heddle.cli.report.JsonParts;
+import dev.heddle.cli.report.MinimizeReport;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.minimizer.Minimized;
+import dev.heddle.minimizer.MinimizerOptions;
+import dev.heddle.minimizer.engine.FreshExecutions;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.Distribution;
+import dev.heddle.runner.Minimization;
+import dev.heddle.runner.MinimizedFind;
+import dev.heddle.runner.ReportFile;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.RunFiles;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.Verifier;
+import dev.heddle.runner.process.ExitCode;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code heddle minimize}: minimizes a saved schedule. */
+@Command(name = "minimize", description = "Make a saved schedule as short as possible.")
+final class MinimizeCommand extends Subcommand {
+    @Parameters(paramLabel = "SCHEDULE", description = "The file to minimize. It is not changed.")
+    private String file;
+
+    @Mixin
+    private ClassPathOption classPath;
+
+    @Mixin
+    private CheckOptions checks;
+
+    @Option(names = "--time", paramLabel = "DUR", description = "The time limit: 30s, 5m (default: no limit).")
+    private String time;
+
+    @Mixin
+    private JobsOption jobs;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
+    private String out = "runs";
+
+    @Override
+    public Integer call() {
+        MinimizerOptions options = new MinimizerOptions(
+                jobs.count(), MinimizerOptions.DEFAULT_REPLAYS, DurationOption.nanos("--time", time));
+        Schedule schedule = checks.read(file).schedule();
+        try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
+            resolved.checkNames(file, schedule);
+            TerminalListener listener = new TerminalListener(output(), status(), find -> {});
+            RunFiles files = RunFiles.below(out, schedule.header(), listener::note);
+            RunContext context = new RunContext(listener, environment().control(), verifier());
+            Minimization.Terms terms =
+                    new Minimization.Terms(
+                            Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()),
+                            FreshExecutions.BY_DEFAULT, options, Distribution.NONE);
+            Header header = schedule.header().withNodes(resolved.header().nodes());
+            MinimizedFind result =
+                    new Minimization(context, resolved, files, terms).run(new Schedule(header, schedule.events()), 0);
+            Path page = !result.replayable() || environment().interrupts().requested()
+                    ? null
+                    : new ReportFile(context, resolved, files, null)
+                            .write(ReportFile.NAME, schedule, Path.of(file), result);
+            return report(result, page);
+        } catch (UsageException e) {
+            throw e.about(file);
+        }
+    }
+
+    private Verifier verifier() {
+        return environment().verifier(classPath, output());
+    }
+
+    private int report(MinimizedFind result, Path page) {
+        int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
+        output().paragraph(new MinimizeReport(result).lines());
+        if (page != null) {
+            output().detail("see it in " + page);
+        }
+        if (result.replayable()) {
+            output().detail("replay it with");
+            output().line(verifier().command(result.schedule()));
+        }
+        output().result(json(result, exit).put("report", page));
+        return exit;
+    }
+
+    private Json json(MinimizedFind result, int exit) {
+        MinimizeReport report = new MinimizeReport(result);
+        Minimized minimized = result.minimized();
+        return JsonParts.result(exit, report.message())
+                .put("schedule", file)
+                .put("violation", minimized == null ? null : JsonParts.violation(minimized.execution().violation()))
+                .put("rejected", report.rejection())
+                .put("found",
+                        minimized == null ? null : JsonParts.size(minimized.start().schedule()).put("schedule", file))
+                .put("minimized", report.json());
+    }
+}

@@ -1,0 +1,156 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.option.CheckOptions;
+import dev.heddle.cli.option.ClassPathOption;
+import dev.heddle.cli.option.TargetOptions;
+import dev.heddle.cli.report.JsonParts;
+import dev.heddle.cli.report.ReplayVerdict;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.SecondHashes;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.CaseResult;
+import dev.heddle.runner.check.ScheduleJudge;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.schedule.ScheduleFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code heddle replay}: replays saved schedules. */
+@Command(name = "replay", description = "Replay saved schedules, and check that the same violation occurs.")
+final class ReplayCommand extends Subcommand {
+    @Parameters(paramLabel = "SCHEDULE", arity = "1..*", description = "The files to replay.")
+    private List<String> files = new ArrayList<>();
+
+    @Mixin
+    private ClassPathOption classPath;
+
+    @Option(
+            names = "--bug",
+            paramLabel = "ID",
+            description = "Switch on this seeded bug instead of the recorded ones; repeatable. 'none' disables all.")
+    private List<String> bugs = new ArrayList<>();
+
+    @Mixin
+    private CheckOptions checks;
+
+    @Option(names = "--lenient", description = "Skip events that are not possible.")
+    private boolean lenient;
+
+    @Option(
+            names = "--times",
+            paramLabel = "N",
+            description = "Replay N times in one JVM; all must agree (default: 1).")
+    private int times = 1;
+
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
+    private String trace;
+
+    @Option(names = "--as-test", hidden = true, description = "Judge each schedule as a test case.")
+    private boolean asTest;
+
+    @Override
+    public Integer call() {
+        if (asTest) {
+            output().result(JsonParts.result(ExitCode.OK, null)
+                    .put("schedules", files.stream().map(this::testCase).toList()));
+            return ExitCode.OK;
+        }
+        UsageException.requirePositive("--times", times);
+        if (trace != null) {
+            TextFile.check("--trace", trace, files.get(0));
+        }
+        if (trace != null && files.size() > 1) {
+            throw new UsageException("--trace takes one schedule, but there are " + files.size());
+        }
+        List<ReplayVerdict> verdicts = new ArrayList<>();
+        for (String file : files) {
+            ReplayVerdict verdict = replayOrSay(file);
+            verdicts.add(verdict);
+            if (verdict.result() == null) {
+                output().remark(verdict.message());
+            } else {
+                output().paragraph(verdict.lines());
+            }
+        }
+        ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
+        output().result(JsonParts.result(deciding.exit(), deciding.message())
+                .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList()));
+        return deciding.exit();
+    }
+
+    /** Returns the member {@code case} for a schedule, or the member {@code message} if it cannot be judged. */
+    private Json testCase(String name) {
+        Json json = new Json().put("schedule", name);
+        try {
+            Path file = Path.of(name);
+            Schedule schedule = checks.read(name).schedule();
+            String command = environment().verifier(classPath, output()).command(file);
+            try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
+                CaseResult result = new ScheduleJudge(file, schedule, resolved, command).judge();
+                return json.put("case", JsonParts.testCase(result));
+            }
+        } catch (UsageException e) {
+            return json.put("message", e.about(name).getMessage());
+        } catch (HookError | UncontrolledException e) {
+            return json.put("message", name + ": " + e.getMessage());
+        }
+    }
+
+    private ReplayVerdict replayOrSay(String file) {
+        try {
+            return replay(file);
+        } catch (UsageException | HookError e) {
+            return ReplayVerdict.failed(file, ExitCode.USAGE, e.getMessage());
+        } catch (UncontrolledException e) {
+            return ReplayVerdict.rejected(file, e.behavior());
+        } catch (Throwable e) {
+            // An error in one schedule, such as exhausted memory, does not stop the others.
+            return ReplayVerdict.failed(file, ExitCode.INTERNAL, new ErrorReporter(output()).internal(e));
+        }
+    }
+
+    private ReplayVerdict replay(String file) throws IOException {
+        ScheduleFile read = checks.read(file);
+        ScheduleFile source = bugs.isEmpty()
+                ? read
+                : read.withHeader(read.schedule().header().withBugs(TargetOptions.ids(bugs)));
+        Header header = source.schedule().header();
+        try (ResolvedTarget resolved = environment().open(header, classPath)) {
+            status().begins("replaying " + Path.of(file).getFileName());
+            boolean compared = !lenient && bugs.isEmpty() && Files.exists(SecondHashes.beside(Path.of(file)));
+            Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
+            Replay.Result result = source.followed(
+                    () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
+            if (trace != null && result.record() != null) {
+                writeTrace(replay.trace(result, resolved));
+            }
+            String difference = compared && result.record() != null
+                    ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
+                    : null;
+            return difference == null ? ReplayVerdict.of(source, result)
+                    : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference);
+        } catch (UsageException e) {
+            throw e.about(file);
+        }
+    }
+
+    private void writeTrace(String text) {
+        if (trace != null) {
+            TextFile.write(environment(), "--trace", trace, text);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.heddle.cli.distribution;
+
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.runner.CampaignSettings;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.Launch;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The command-line settings that all processes of a campaign must share. */
+final class CommandSettings {
+    /** The options that may differ between processes. */
+    private static final Set<String> OWN = Set.of(
+            "--join", "--bind", "--share", "--merged", "--out", "--jobs", "--json", "--quiet", "--debug",
+            "--no-minimize", "--classpath", "--help", "--version");
+
+    private CommandSettings() {}
+
+    /** @param classPath the jars and folders of the user's scenario */
+    static CampaignSettings of(CommandSpec command, List<Path> classPath) {
+        SortedMap<String, String> values = new TreeMap<>();
+        command.options().stream()
+                .filter(option -> !OWN.contains(option.longestName()))
+                .forEach(option -> values.put(option.longestName(), value(option)));
+        command.positionalParameters()
+                .forEach(target -> values.put("the target", String.join(" ", target.stringValues())));
+        List<Path> classes = Stream.concat(Launch.classPath().stream(), classPath.stream()).toList();
+        values.put("the list of jars", classes.stream().map(CommandSettings::name).collect(Collectors.joining(", ")));
+        classes.forEach(path -> values.merge("the checksum of " + name(path), checksum(path), String::concat));
+        return new CampaignSettings(values);
+    }
+
+    private static String name(Path path) {
+        return path.getFileName().toString();
+    }
+
+    private static String value(OptionSpec option) {
+        return option.getValue() instanceof File file
+                ? file.getName() + " with the checksum " + checksum(file.toPath())
+                : String.join(",", option.stringValues());
+    }
+
+    /** Returns the arguments that all processes share, plus the class path. */
+    static List<String> arguments(CommandSpec command) {
+        List<String> arguments = new ArrayList<>();
+        command.positionalParameters().forEach(target -> arguments.addAll(target.stringValues()));
+        for (OptionSpec option : command.options()) {
+            String name = option.longestName();
+            if (!OWN.contains(name) || name.startsWith("--classpath")) {
+                option.stringValues().forEach(value -> arguments.add(name + "=" + value));
+            }
+        }
+        return arguments;
+    }
+
+    /** Returns a checksum of the names and contents in a file, folder or jar. Ignores timestamps. */
+    private static String checksum(Path path) {
+        CRC32 sum = new CRC32();
+        try {
+            if (path.toString().endsWith(".jar")) {
+                try (ZipFile jar = new ZipFile(path.toFile())) {
+                    jar.stream().sorted((a, b) -> a.getName().compareTo(b.getName())).forEach(entry -> add(sum, entry));
+                }
+            } else {
+                try (Stream<Path> all = Files.walk(path)) {
+                    for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                        sum.update(path.relativize(file).toString().replace('\\', '/').getBytes());
+                        sum.update(Files.readAllBytes(file));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UsageException("cannot read " + path + ": " + FileErrors.words(e), e);
+        }
+        return Long.toHexString(sum.getValue());
+    }
+
+    private static void add(CRC32 sum, ZipEntry entry) {
+        sum.update((entry.getName() + entry.getCrc()).getBytes());
+    }
+}

@@ -1,0 +1,263 @@
+package dev.heddle.cli.report;
+
+import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.FuzzResult;
+import dev.heddle.runner.SavedFind;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+
+/** A campaign's result as JSON and as text. */
+public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
+    private static final int FEW_EXECUTIONS = 1000;
+    private static final int MAX_CAUSES = 20;
+
+    public Json json() {
+        SavedFind primary = result.primary().orElse(null);
+        String outcome = exit() == ExitCode.DIVERGED ? "error" : ExitCode.outcome(exit());
+        return JsonParts.result(outcome, exit(), message())
+                .put("target", result.options().header().target())
+                .put("bugs", result.options().header().bugs())
+                .put("seed", result.options().header().seed())
+                .put("strategy", result.options().strategy().id())
+                .put("executions", tally().executions())
+                .put("deliveries", tally().deliveries())
+                .put("seconds", Json.rounded(seconds()))
+                .put("deliveriesPerSecond", deliveriesPerSecond())
+                .put("virtualTime", virtualTime())
+                .put("endedBy", endedBy())
+                .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
+                .put("rejected", primary == null ? null : rejected(primary))
+                .put("found", primary == null ? null : found(primary, new Json()))
+                .put("minimized", primary == null ? null : minimized(primary))
+                .put("violations", result.options().keepGoing() ? violations() : List.of())
+                .put("causes", tally().extent().causes())
+                .put("undecided", tally().undecided())
+                .put("unchecked", result.unchecked().clauses())
+                .put("faultsWithoutEffect", result.idleFaults())
+                .put("coverage", tally().coverage() == null ? null : coverage().json())
+                .put("report", result.report());
+    }
+
+    private Json virtualTime() {
+        Extent extent = tally().extent();
+        return new Json()
+                .put("totalSeconds", extent.totalMillis() / 1e3)
+                .put("meanSeconds", extent.meanMillis() / 1e3)
+                .put("shortestSeconds", extent.shortestMillis() / 1e3)
+                .put("longestSeconds", extent.longestMillis() / 1e3);
+    }
+
+    private Json endedBy() {
+        Json counts = new Json();
+        tally().extent().ends().forEach((end, count) -> counts.put(end.id(), count));
+        return counts;
+    }
+
+    /** Returns the counts of all executions. */
+    Tally tally() {
+        return result.campaign().tally();
+    }
+
+    public int exit() {
+        return interrupted ? ExitCode.INTERRUPTED : result.exit();
+    }
+
+    /** Returns the error message, or null. */
+    private String message() {
+        return switch (exit()) {
+            case ExitCode.INTERRUPTED -> "interrupted";
+            case ExitCode.USAGE -> errors().get(0);
+            case ExitCode.REJECTED -> result.primary().orElseThrow().rejection();
+            case ExitCode.DIVERGED -> "a strict replay in a fresh JVM did not show the violation";
+            default -> null;
+        };
+    }
+
+    /** Returns the seconds from the start of the process to the first find, or to the end of the search. */
+    private double seconds() {
+        return secondsBefore + result.nanosToFind() / 1e9;
+    }
+
+    /** Returns the seconds of the search, which goes on after the first find with {@code --keep-going}. */
+    private double searchSeconds() {
+        return result.options().keepGoing() && !result.finds().isEmpty() ? tally().nanos() / 1e9 : seconds();
+    }
+
+    private long deliveriesPerSecond() {
+        return searchSeconds() > 0 ? (long) (tally().deliveries() / searchSeconds()) : 0;
+    }
+
+    /** Returns the coverage. Call this only if it was counted. */
+    public CoverageReport coverage() {
+        return new CoverageReport(
+                tally().coverage(), tally().executions(), result.options().settings().faults());
+    }
+
+    private static Json rejected(SavedFind find) {
+        return find.uncontrolled() != null
+                ? JsonParts.rejected(find.uncontrolled())
+                : JsonParts.rejected(find.verification());
+    }
+
+    /** Returns the summary that is printed after the finds. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        if (interrupted) {
+            lines.add("interrupted; what was found so far is saved");
+        }
+        if (result.finds().isEmpty()) {
+            lines.add((exit() != ExitCode.OK ? "nothing was found: "
+                    : tally().extent().causes().isEmpty() ? "no violation: " : "no other violation: ") + effort());
+            if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
+                lines.add("short search: some bugs appear only once in "
+                        + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
+            }
+        } else {
+            lines.add(effort());
+        }
+        lines.addAll(result.reach());
+        if (tally().coverage() != null) {
+            lines.addAll(coverage().lines());
+        }
+        result.finds().stream().filter(find -> find.minimized() != null)
+                .forEach(find -> lines.addAll(minimizedLines(find)));
+        lines.addAll(causes());
+        if (result.report() != null) {
+            lines.add("see it in " + text(result.report()));
+        }
+        return lines;
+    }
+
+    /** Returns the lines that are printed with {@code --quiet}. */
+    public List<String> essentials() {
+        if (result.finds().isEmpty()) {
+            return lines();
+        }
+        return result.finds().stream()
+                .filter(find -> find.error() == null)
+                .map(find -> find.rejection() != null
+                        ? "rejected: " + find.rejection()
+                        : find.violation().headline())
+                .toList();
+    }
+
+    /** Returns a table of the causes of all finds, if the search went on after a find. */
+    private List<String> causes() {
+        SortedMap<String, Long> counts = tally().extent().causes();
+        if (!result.options().keepGoing() && !result.finds().isEmpty()) {
+            return result.finds().stream().map(find -> find.find().cause())
+                    .filter(cause -> !cause.isEmpty() && !result.accepted().isEmpty())
+                    .map(cause -> "its cause is not among the accepted ones: " + cause).toList();
+        }
+        List<String> lines = new ArrayList<>(
+                counts.isEmpty() ? List.of() : List.of("executions  cause (a line for --accept)"));
+        counts.keySet().stream()
+                .sorted(Comparator.comparing((String cause) -> fate(cause).isEmpty())
+                        .thenComparing(counts::get, Comparator.reverseOrder()))
+                .limit(MAX_CAUSES)
+                .forEach(cause -> lines.add(
+                        String.format(Locale.ROOT, "%,10d  %s%s", counts.get(cause), cause, fate(cause))));
+        if (counts.size() > MAX_CAUSES) {
+            lines.add("and " + Quantity.of(counts.size() - MAX_CAUSES) + " more: see 'causes' in summary.json");
+        }
+        return lines;
+    }
+
+    /** Returns a note that a cause is accepted, or has a saved find. Otherwise returns an empty text. */
+    private String fate(String cause) {
+        return result.accepted().contains(cause) ? "  (accepted)" : result.finds().stream()
+                .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
+                .map(find -> "  (" + find.shortest().getFileName() + ")").findFirst().orElse("");
+    }
+
+    /** Returns the mistakes in the scenario or the settings. An interrupted search may have checked nothing yet. */
+    public List<String> errors() {
+        return interrupted && result.finds().isEmpty()
+                ? List.of()
+                : result.mistakes().stream().map(UsageException::getMessage).toList();
+    }
+
+    /** Describes a find before minimization. */
+    public static List<String> lines(SavedFind find) {
+        List<String> lines = new ArrayList<>();
+        if (find.uncontrolled() != null) {
+            lines.add("rejected: " + find.uncontrolled().what());
+            lines.addAll(find.uncontrolled().details());
+            lines.add(place(find));
+            return lines;
+        }
+        lines.add(find.violation().headline());
+        lines.add(place(find));
+        find.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
+        switch (find.verification().status()) {
+            case DIVERGED -> lines.add("  DOES NOT REPEAT: a strict replay in a fresh JVM diverged, so the target"
+                    + " is not deterministic:");
+            case REJECTED -> lines.add("  DOES NOT REPEAT: in a strict replay in a fresh JVM the target did something"
+                    + " that cannot be controlled:");
+            default -> {}
+        }
+        find.verification().output().lines().forEach(line -> lines.add("    " + line));
+        return lines;
+    }
+
+    /** Describes a minimized find. Names its file unless it is the primary find. */
+    private List<String> minimizedLines(SavedFind find) {
+        List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
+        if (find != result.primary().orElse(null)) {
+            lines.set(0, find.schedule().getFileName() + " " + lines.get(0));
+        }
+        return lines;
+    }
+
+    private static String place(SavedFind find) {
+        boolean confirmed = Boolean.TRUE.equals(find.verification().confirmed());
+        return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
+                find.find().execution(), find.find().schedule().length(),
+                find.schedule() == null ? "" : ", saved in " + text(find.schedule().getParent()),
+                confirmed ? ", repeats in a fresh JVM" : "");
+    }
+
+    private boolean timeWasLimited() {
+        return !interrupted && tally().executions() < result.options().executions();
+    }
+
+    private String effort() {
+        return String.format(Locale.ROOT, "%s in %.1f s",
+                Quantity.of(tally().executions(), "execution"), searchSeconds());
+    }
+
+    private List<Json> violations() {
+        return result.finds().stream()
+                .filter(find -> find.violation() != null)
+                .map(find -> found(find, JsonParts.violation(find.violation())).put("minimized", minimized(find)))
+                .toList();
+    }
+
+    private static Json minimized(SavedFind find) {
+        return find.minimized() == null ? null : new MinimizeReport(find.minimized()).json();
+    }
+
+    private static Json found(SavedFind find, Json object) {
+        return object
+                .put("execution", find.find().execution())
+                .put("deliveries", find.find().schedule().deliveries())
+                .put("externals", find.find().schedule().externals())
+                .put("length", find.find().schedule().length())
+                .put("schedule", find.schedule())
+                .put("verified", find.verification().confirmed());
+    }
+
+    /** Returns a path with forward slashes. */
+    public static String text(Path path) {
+        return path.toString().replace('\\', '/');
+    }
+}

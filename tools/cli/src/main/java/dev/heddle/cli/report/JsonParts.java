@@ -1,0 +1,69 @@
+package dev.heddle.cli.report;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.check.CaseResult;
+import dev.heddle.runner.process.ExitCode;
+import java.util.List;
+
+/** The parts that the JSON results of several commands share. */
+public final class JsonParts {
+    private JsonParts() {}
+
+    /** Returns the members with which every result begins. */
+    public static Json result(int exit, String message) {
+        return result(ExitCode.outcome(exit), exit, message);
+    }
+
+    /** Begins a result whose outcome does not follow from its exit code. */
+    public static Json result(String outcome, int exit, String message) {
+        return new Json().put("outcome", outcome).put("exit", exit).put("message", message);
+    }
+
+    /** Returns the member {@code violation}, or null if the argument is null. */
+    public static Json violation(Violation violation) {
+        return violation == null
+                ? null
+                : new Json()
+                        .put("invariant", violation.invariant())
+                        .put("nodes", violation.nodes())
+                        .put("detail", violation.detail())
+                        .put("headline", violation.headline())
+                        .put("advice", violation.advice().isEmpty() ? null : violation.advice());
+    }
+
+    /** Returns the member {@code rejected}, or null if the argument is null. */
+    public static Json rejected(UncontrolledBehavior behavior) {
+        return behavior == null ? null : rejected(behavior.what(), behavior.remedy(), behavior.stack());
+    }
+
+    /** Returns the member {@code rejected} about a verifying replay, or null if the replay was not rejected. */
+    static Json rejected(Verification replay) {
+        String what = replay.rejection();
+        return what == null ? null : rejected(what, null, replay.output().lines().skip(1).toList());
+    }
+
+    private static Json rejected(String what, String remedy, List<String> stack) {
+        return new Json().put("what", what).put("remedy", remedy).put("stack", stack);
+    }
+
+    /** Returns the members that describe the size of a schedule. */
+    public static Json size(Schedule schedule) {
+        return new Json()
+                .put("deliveries", schedule.deliveries())
+                .put("externals", schedule.externals())
+                .put("length", schedule.length())
+                .put("nodes", schedule.header().nodes());
+    }
+
+    /** Returns the member {@code case}, the result of a test case for the Maven plugin. */
+    public static Json testCase(CaseResult result) {
+        return new Json()
+                .put("status", result.status().name())
+                .put("message", result.message())
+                .put("details", result.details());
+    }
+}

@@ -1,0 +1,166 @@
+package dev.heddle.cli.report;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.schedule.ScheduleFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The result of replaying one schedule.
+ *
+ * @param file the schedule's name
+ * @param source the schedule, or null if it could not be replayed
+ * @param result the replay, or null if the schedule could not be replayed
+ * @param exit the exit code
+ * @param message a one-line summary
+ */
+public record ReplayVerdict(String file, ScheduleFile source, Replay.Result result, int exit, String message) {
+    private static final int MAX_SKIPPED_SHOWN = 12;
+
+    /** Compares a replay with the recorded violation. */
+    public static ReplayVerdict of(ScheduleFile source, Replay.Result result) {
+        Outcome outcome = result.outcome();
+        if (outcome instanceof Outcome.Rejected rejected) {
+            return of(source, result, ExitCode.REJECTED, rejected.uncontrolled().what());
+        } else if (outcome instanceof Outcome.Diverged diverged) {
+            return of(source, result, ExitCode.DIVERGED,
+                    new DivergenceReport(source, diverged.divergence()).headline());
+        } else if (result.differing() > 0) {
+            return of(source, result, ExitCode.DIVERGED,
+                    "run " + result.differing() + " differs from run 1");
+        }
+        return judged(source, result, outcome instanceof Outcome.Violated v ? v.violation() : null);
+    }
+
+    private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
+        String expected = source.schedule().header().violation();
+        if (met == null) {
+            String undecided = result.undecided().isEmpty()
+                    ? ""
+                    : "; undecided because a limit was reached: " + String.join(", ", result.undecided());
+            return expected.isEmpty()
+                    ? of(source, result, ExitCode.OK, "no violation, and none is recorded" + undecided)
+                    : of(source, result, ExitCode.NOT_REPRODUCED,
+                            "the recorded violation (" + expected + ") did not occur" + undecided);
+        }
+        String what = met.invariant() + ": " + met.detail();
+        if (expected.isEmpty()) {
+            return of(source, result, ExitCode.VIOLATION, "violated " + what);
+        }
+        return met.sameShape(expected)
+                ? of(source, result, ExitCode.VIOLATION, "violated as recorded, " + what)
+                : of(source, result, ExitCode.NOT_REPRODUCED,
+                        "a violation other than the recorded one (" + expected + ") occurred, " + what);
+    }
+
+    /** Returns the result of a replay that the caller has judged. */
+    public static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
+        return new ReplayVerdict(source.name(), source, result, exit, message);
+    }
+
+    /** Returns the result for a target that did something uncontrolled before the replay began. */
+    public static ReplayVerdict rejected(String file, UncontrolledBehavior uncontrolled) {
+        return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
+                ExitCode.REJECTED, uncontrolled.what());
+    }
+
+    /** Returns the result for a schedule that could not be replayed. */
+    public static ReplayVerdict failed(String file, int exit, String message) {
+        return new ReplayVerdict(file, null, null, exit, message);
+    }
+
+    public String outcome() {
+        return ExitCode.outcome(exit);
+    }
+
+    public Json json() {
+        String expected = source == null ? "" : source.schedule().header().violation();
+        Outcome outcome = result == null ? null : result.outcome();
+        return new Json()
+                .put("schedule", file)
+                .put("outcome", outcome())
+                .put("exit", exit)
+                .put("message", message)
+                .put("expected", expected.isEmpty() ? null : expected)
+                .put("violation", violation())
+                .put("divergence", outcome instanceof Outcome.Diverged d
+                        ? new DivergenceReport(source, d.divergence()).json()
+                        : null)
+                .put("rejected",
+                        outcome instanceof Outcome.Rejected r ? JsonParts.rejected(r.uncontrolled()) : null)
+                .put("deliveries", result == null ? null : result.deliveries())
+                .put("skipped", result == null ? null : result.skipped())
+                .put("skippedEvents", result == null
+                        ? List.of()
+                        : result.skippedEvents().stream().map(this::skipped).toList());
+    }
+
+    /** Returns the violation that occurred, or null. */
+    public Json violation() {
+        return result != null && result.outcome() instanceof Outcome.Violated v
+                ? JsonParts.violation(v.violation())
+                : null;
+    }
+
+    private Json skipped(int event) {
+        return new Json()
+                .put("event", event)
+                .put("line", source.line(event))
+                .put("text", source.text(event));
+    }
+
+    /** Returns the lines to print. Requires a non-null {@link #result}. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add(file + ": " + message + figures());
+        if (result.outcome() instanceof Outcome.Diverged d) {
+            lines.addAll(new DivergenceReport(source, d.divergence()).lines());
+            lines.add("  if the schedule was edited, that is the likely cause: an event needs the earlier events that"
+                    + " lead to it");
+            lines.add("    undo the edit, replace the event with a pending one, or skip impossible events with"
+                    + " --lenient");
+            lines.addAll(suspects("other possible causes"));
+        } else if (result.outcome() instanceof Outcome.Rejected r) {
+            lines.addAll(r.uncontrolled().details());
+        } else if (exit == ExitCode.DIVERGED) {
+            if (result.differing() == 0) {
+                lines.add("  if you have changed the code, --lenient shows whether the violation still occurs");
+            }
+            lines.addAll(suspects("possible causes"));
+        }
+        lines.addAll(skippedLines());
+        return lines;
+    }
+
+    private List<String> skippedLines() {
+        List<Integer> skipped = result.skippedEvents();
+        List<String> lines = new ArrayList<>();
+        for (int event : skipped.subList(0, Math.min(MAX_SKIPPED_SHOWN, skipped.size()))) {
+            lines.add("  skipped " + source.place(event) + ": " + Shortened.line(source.text(event)));
+        }
+        if (skipped.size() > MAX_SKIPPED_SHOWN) {
+            lines.add("  \u2026 " + (skipped.size() - MAX_SKIPPED_SHOWN) + " more; --json lists them all");
+        }
+        return lines;
+    }
+
+    private String figures() {
+        return result.executed() == null ? "" : " (" + result.executed().length()
+                + (result.skipped() == 0 ? "" : String.format(Locale.ROOT, ", %,d skipped", result.skipped())) + ")";
+    }
+
+    private static List<String> suspects(String heading) {
+        return List.of(
+                "  " + heading + ":",
+                "    the target's code, options or seeded bugs have changed since the recording",
+                "    state that outlives an execution: an object that the scenario's method has created, a file",
+                "    a value of this machine: its locale, an environment variable",
+                "  'audit' with this schedule names the first difference");
+    }
+}

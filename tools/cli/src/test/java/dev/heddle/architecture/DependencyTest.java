@@ -1,0 +1,190 @@
+package dev.heddle.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Dependencies point one way, and only the adapter uses Akka internals. The Maven plugin is built later, and
+ * has its own test.
+ */
+class DependencyTest {
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(SourceTree.classes());
+
+    /** Any module may use Akka's logging, but not the rest of its package. */
+    private static final DescribedPredicate<JavaClass> AKKA_INTERNALS = resideInAnyPackage(
+            "akka.dispatch..", "akka.actor.dungeon..", "akka.event..", "akka.util..")
+            .and(DescribedPredicate.not(named("LoggingAdapter", "Logging", "Timeout")))
+            .or(named("ActorCell", "LocalActorRef", "InternalActorRef", "ActorSystemImpl", "RepointableActorRef",
+                    "ActorRefProvider", "LocalActorRefProvider", "TimerSchedulerImpl"));
+
+    private static DescribedPredicate<JavaClass> named(String... simpleNames) {
+        List<String> names = List.of(simpleNames);
+        return DescribedPredicate.describe("are internals of Akka", c -> names.contains(c.getSimpleName())
+                && c.getPackageName().startsWith("akka"));
+    }
+
+    @Test
+    void theClassesAreFound() {
+        for (String module : List.of("dev.heddle.harness", "dev.heddle.raft", "dev.heddle.invariants",
+                "dev.heddle.minimizer", "dev.heddle.report", "dev.heddle.debugger", "dev.heddle.akka",
+                "dev.heddle.jvm", "dev.heddle.loading", "dev.heddle.runner", "dev.heddle.examples.raft",
+                "dev.heddle.cli")) {
+            assertTrue(CLASSES.stream().anyMatch(c -> c.getPackageName().startsWith(module)), module);
+        }
+    }
+
+    @Test
+    void theEngineDependsOnTheJdkOnly() {
+        classes().that().resideInAPackage("dev.heddle.harness..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage(
+                        "dev.heddle.harness..", "java..", "com.sun.management"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void invariantsDependOnTheEngineOnly() {
+        classes().that().resideInAPackage("dev.heddle.invariants..")
+                .should().onlyDependOnClassesThat(
+                        resideInAnyPackage("dev.heddle.invariants..", "dev.heddle.harness..", "java.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theMinimizerDependsOnTheEngineOnly() {
+        classes().that().resideInAPackage("dev.heddle.minimizer..")
+                .should().onlyDependOnClassesThat(
+                        resideInAnyPackage("dev.heddle.minimizer..", "dev.heddle.harness..", "java.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void reportsAndTheDebuggerDependOnTheEngineAndTheMinimizerOnly() {
+        for (String module : List.of("dev.heddle.report..", "dev.heddle.debugger..")) {
+            classes().that().resideInAPackage(module)
+                    .should().onlyDependOnClassesThat(resideInAnyPackage(
+                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "java.."))
+                    .check(CLASSES);
+        }
+    }
+
+    /** The parent loader defines these classes, and may not see the Akka under test. */
+    @Test
+    void classLoadingKnowsNoActorLibrary() {
+        classes().that().resideInAPackage("dev.heddle.loading..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.loading..", "dev.heddle.jvm..",
+                        "dev.heddle.harness..", "org.aspectj..", "org.objectweb.asm..", "java.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theSimulatedJvmKnowsNoActorLibrary() {
+        classes().that().resideInAPackage("dev.heddle.jvm..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.jvm..", "dev.heddle.harness..",
+                        "org.objectweb.asm..", "net.bytebuddy.agent..", "java..", "javax.management.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void processesAndTheApiKnowNoActorLibrary() {
+        noClasses().that().resideInAnyPackage("dev.heddle.api", "dev.heddle.api.internal..", "dev.heddle.system..")
+                .should().dependOnClassesThat(resideInAnyPackage(
+                        "akka..", "scala..", "com.typesafe..", "dev.heddle.akka..", "dev.heddle.api.akka.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theApiShowsOnlyItsOwnTypes() {
+        List<String> shown = CLASSES.stream()
+                .filter(type -> type.getPackageName().matches("dev\\.heddle\\.api(\\.akka|\\.service)?")
+                        && type.getModifiers().contains(JavaModifier.PUBLIC))
+                .flatMap(type -> type.getMembers().stream())
+                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
+                .filter(member -> member.getAllInvolvedRawTypes().stream().map(JavaClass::getPackageName)
+                        .anyMatch(name -> name.matches("dev\\.heddle\\.(?!api(\\.akka|\\.service)?$).*")))
+                .map(JavaMember::getFullName).sorted().toList();
+        assertEquals(List.of(), shown);
+    }
+
+    @Test
+    void theRaftDoesNotKnowThatItIsTested() {
+        classes().that().resideInAPackage("dev.heddle.raft..")
+                .should().onlyDependOnClassesThat(
+                        resideInAnyPackage("dev.heddle.raft..", "akka..", "scala..", "java.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void theAdapterDoesNotKnowTheTargetsNorTheCommandLine() {
+        noClasses().that().resideInAnyPackage("dev.heddle.akka..", "dev.heddle.aspects..", "dev.heddle.api..")
+                .should().dependOnClassesThat(resideInAnyPackage(
+                        "dev.heddle.raft..", "dev.heddle.examples..", "dev.heddle.cli.."))
+                .check(CLASSES);
+    }
+
+    /** The runner shares a JVM with the user's tests, in which SLF4J prints a warning if it has no provider. */
+    @Test
+    void theRunnerKnowsNeitherTargetsNorLoggers() {
+        noClasses().that().resideInAPackage("dev.heddle.runner..")
+                .should().dependOnClassesThat(resideInAnyPackage(
+                        "org.slf4j..", "dev.heddle.raft..", "dev.heddle.examples..", "dev.heddle.akka..", "akka.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void noModuleDependsOnTheCommandLine() {
+        noClasses().that().resideOutsideOfPackage("dev.heddle.cli..")
+                .should().dependOnClassesThat(resideInAPackage("dev.heddle.cli.."))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheAdapterUsesAkkaInternals() {
+        noClasses().that()
+                .resideOutsideOfPackages("dev.heddle.akka..", "dev.heddle.aspects..")
+                .should().dependOnClassesThat(AKKA_INTERNALS)
+                .check(CLASSES);
+    }
+
+    @Test
+    void packagesHaveNoCycles() {
+        // The internal packages of the API hold what would be package-private if they were one package.
+        slices().matching("dev.heddle.(**)").should().beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("dev.heddle.api.internal.."),
+                        resideInAnyPackage("dev.heddle.api", "dev.heddle.api.service"))
+                .check(CLASSES);
+    }
+
+    /** A class and its nested classes count as one. */
+    @Test
+    void theAdaptersClassesHaveNoCycles() {
+        slices().assignedFrom(new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().startsWith("dev.heddle.akka")
+                        ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the classes of the adapter";
+            }
+        }).should().beFreeOfCycles().check(CLASSES);
+    }
+}

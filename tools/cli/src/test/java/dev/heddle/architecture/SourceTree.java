@@ -1,0 +1,71 @@
+package dev.heddle.architecture;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** The source tree that the architecture tests inspect. */
+final class SourceTree {
+    private static final List<String> SOURCES = List.of(".java", ".aj");
+    private static final Pattern MODULE = Pattern.compile(" *<module>(.*)</module>");
+
+    private SourceTree() {}
+
+    /** Returns the folder of the root pom. */
+    static Path root() {
+        Path folder = Path.of("").toAbsolutePath();
+        while (!Files.isRegularFile(folder.resolve("heddle"))) {
+            folder = folder.getParent();
+        }
+        return folder;
+    }
+
+    /** Returns the folders of the modules built before the command line, in the order of the root pom. */
+    static List<String> modules() {
+        return lines(root().resolve("pom.xml")).stream()
+                .map(MODULE::matcher)
+                .filter(Matcher::matches)
+                .map(module -> module.group(1))
+                .takeWhile(module -> !module.equals("tools/cli"))
+                .toList();
+    }
+
+    /** Returns the folders with the classes of all modules, including the command line. */
+    static Path[] classes() {
+        // The adapter for Pekko is a translation, and the other folders hold libraries.
+        return Stream
+                .concat(modules().stream().filter(module -> !module.equals("aspects/pekko")), Stream.of("tools/cli"))
+                .map(module -> root().resolve(module + "/target/classes/dev")).toArray(Path[]::new);
+    }
+
+    /** Returns the source files of all modules. */
+    static List<Path> sources() {
+        try (Stream<Path> files = Files.walk(root())) {
+            return files.filter(Files::isRegularFile)
+                    .filter(f -> SOURCES.stream().anyMatch(s -> f.toString().endsWith(s)))
+                    .filter(f -> !built(root().relativize(f)))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean built(Path file) {
+        return StreamSupport.stream(file.spliterator(), false).anyMatch(part -> part.toString().equals("target"));
+    }
+
+    static List<String> lines(Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

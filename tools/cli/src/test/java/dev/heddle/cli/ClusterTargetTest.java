@@ -1,0 +1,112 @@
+package dev.heddle.cli;
+
+import static dev.heddle.cli.CliRun.distribution;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The target {@code cluster}, which tests the settings of a cluster. */
+@Tag("long")
+class ClusterTargetTest {
+    private static final Path SCHEDULES = Path.of("../../examples/cluster/schedules");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shortStabilityGivesTwoSingletons() throws IOException {
+        Path schedule = SCHEDULES.resolve("uneven-links.schedule");
+        assertEquals(ExitCode.VIOLATION, distribution("replay", schedule.toString()).exit());
+
+        Path recommended = folder.resolve("recommended.schedule");
+        Files.writeString(recommended, Files.readString(schedule).replace("\"1s\"", "\"20s\""));
+        CliRun run = distribution("replay", "--lenient", recommended.toString());
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
+    }
+
+    /** Defects of Akka and Pekko, see docs/finds.md. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rolling-update | n3 gets HandOverDone from n1.*n3 runs: . singleton job
+            second-failure | n3 resolver: DownIndirectlyConnected .n1, n2.
+            two-crashes | resolver: DownIndirectlyConnected
+            """)
+    void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) throws Exception {
+        Path schedule = SCHEDULES.resolve(defect + ".schedule");
+        Path trace = folder.resolve("trace");
+        CliRun run = distribution("replay", schedule.toString(), "--trace", trace.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        List<String> story = Files.readAllLines(trace).stream().filter(line -> line.matches("# \\d.*")).toList();
+        assertTrue(story.size() < 15 && story.toString().matches(".*" + decision + ".*"), story.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause n3 40s", "delay n3 -> n1 40s"})
+    void theResolverMayRemoveASlowNode(String fault) throws IOException {
+        String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
+        Path slow = Files.writeString(folder.resolve("slow.schedule"),
+                twoCrashes.substring(0, twoCrashes.indexOf("\nat ")) + "\nat 20s " + fault + "\nat 58s end\n");
+        CliRun run = distribution("replay", slow.toString());
+        assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
+    }
+
+    /** With the second seed, an actor meets the mistake before the node's start does. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "828524966"})
+    void namesAMissingDowningProvider(String seed) throws IOException {
+        Path config =
+                Files.writeString(folder.resolve("a.conf"), "akka.cluster.downing-provider-class = com.acme.Missing");
+        CliRun run = distribution("fuzz", "cluster", "--config", "" + config, "--seed", seed, "--out", "" + folder);
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("com.acme.Missing"), run.err());
+    }
+
+    @Test
+    void namesTheMistakeInTheSettings() throws IOException {
+        Path config = folder.resolve("application.conf");
+
+        Files.writeString(config, "akka.cluster.split-brain-resolver.stable-after = 1s");
+        CliRun off = distribution("fuzz", "cluster", "--config", config.toString());
+        assertTrue(off.err().contains("the split-brain resolver is off"), off.err());
+
+        Files.writeString(config, """
+                akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
+                akka.cluster.split-brain-resolver.stable-afer = 1s
+                """);
+        CliRun misspelt = distribution("fuzz", "cluster", "--config", config.toString());
+        assertTrue(misspelt.err().contains("no setting 'stable-afer'; did you mean stable-after?"), misspelt.err());
+
+        Files.writeString(config, """
+                akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"
+                akka.cluster.split-brain-resolver.active-strategy = keep-majorty
+                """);
+        CliRun strategy = distribution("fuzz", "cluster", "--config", config.toString());
+        assertTrue(strategy.err().contains("no strategy 'keep-majorty'; did you mean keep-majority?"), strategy.err());
+    }
+
+    @Test
+    void refusesAFileWithoutACluster() throws IOException {
+        Path config = folder.resolve("application.conf");
+        Files.writeString(config, "http.port = 8080");
+        CliRun run = distribution("fuzz", "cluster", "--config", config.toString());
+        assertEquals(ExitCode.USAGE, run.exit());
+        assertTrue(run.err().contains("has no settings of a cluster"), run.err());
+        CliRun missing = distribution("fuzz", "cluster", "--config", "missing.conf");
+        assertTrue(missing.err().contains("cannot read missing.conf: no such file"), missing.err());
+        CliRun ofRaft = distribution("fuzz", "raft", "--config", config.toString());
+        assertTrue(ofRaft.err().contains("--config is for the target 'cluster'"), ofRaft.err());
+        CliRun asynchronous = distribution("fuzz", "cluster", "--timing", "asynchronous");
+        assertTrue(asynchronous.err().contains("which need simulated time"), asynchronous.err());
+    }
+}

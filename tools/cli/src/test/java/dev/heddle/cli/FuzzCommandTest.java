@@ -1,0 +1,418 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.FreshJvm;
+import dev.heddle.runner.schedule.ScheduleFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the finds, output, files and exit codes of {@code heddle fuzz} on the toy target. */
+class FuzzCommandTest {
+    @TempDir
+    private Path out;
+
+    private CliRun fuzz(String... more) {
+        List<String> arguments = new java.util.ArrayList<>(List.of("fuzz", "toy", "--out", out.toString()));
+        arguments.addAll(List.of(more));
+        return CliRun.toy(arguments.toArray(String[]::new));
+    }
+
+    private String found(String folder) throws IOException {
+        return Files.readString(out.resolve(folder).resolve("found.schedule"));
+    }
+
+    @Test
+    void aViolationIsSavedVerifiedAndReported() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7");
+        Path schedule = out.resolve("toy-greedy-45-7/found.schedule");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().startsWith("seed 7: toy with greedy-45\n"), run.out());
+        assertTrue(run.out().contains("fair-share violated by "), run.out());
+        assertTrue(run.out().contains("repeats in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.out().endsWith(" replay " + schedule.resolveSibling("minimized.schedule") + "\n"), run.out());
+        assertEquals("", run.err());
+        assertTrue(found("toy-greedy-45-7").startsWith("heddle-schedule 1\ntarget: toy\nnodes: 4\n"));
+        try (Stream<Path> files = Files.list(schedule.getParent())) {
+            assertEquals(
+                    List.of("found.schedule", "minimized.schedule", "minimized.trace", "report.html", "summary.json"),
+                    files.map(f -> f.getFileName().toString()).sorted().toList());
+        }
+    }
+
+    @Test
+    void bugOptionsAreAppliedAndRecordedUnlessOverridden() throws IOException {
+        fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize");
+        assertTrue(found("toy-greedy-45-7").contains("\ntarget-options: polite=very\n"), found("toy-greedy-45-7"));
+        fuzz("--bug", ToyTargets.GREEDY, "--seed", "8", "--no-minimize", "--target-option", "polite=barely");
+        assertTrue(found("toy-greedy-45-8").contains("\ntarget-options: polite=barely\n"), found("toy-greedy-45-8"));
+        Path schedule = out.resolve("toy-greedy-45-7/found.schedule");
+        assertEquals(ExitCode.NOT_REPRODUCED, CliRun.toy("replay", schedule.toString(), "--bug", "none").exit());
+    }
+
+    @Test
+    void coverageIsCountedOnRequest() {
+        CliRun run = fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage");
+        assertTrue(run.out().contains("\ncoverage: "), run.out());
+        Map<?, ?> json =
+                fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage", "--json", "--jobs", "3")
+                        .json();
+        Map<?, ?> coverage = (Map<?, ?>) json.get("coverage");
+        assertTrue(((Map<?, ?>) coverage.get("events")).containsKey("drop"), coverage.toString());
+        assertEquals(List.of(), coverage.get("never"));
+        List<?> growth = (List<?>) coverage.get("growth");
+        assertEquals(List.of(1L, 10L, 20L),
+                growth.stream().map(point -> ((Map<?, ?>) point).get("executions")).toList());
+        assertEquals((long) ((Map<?, ?>) coverage.get("messages")).size(), ((Map<?, ?>) growth.get(2)).get("messages"));
+        assertEquals(json.get("coverage"),
+                fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage", "--json", "--jobs", "1")
+                        .json()
+                        .get("coverage"));
+        assertNull(fuzz("--seed", "7", "--executions", "1", "--json").json().get("coverage"));
+    }
+
+    @Test
+    void jsonIsOneObjectAndTheSummaryIsTheSame() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--json");
+        Map<?, ?> json = run.json();
+        Map<?, ?> found = (Map<?, ?>) json.get("found");
+        Map<?, ?> minimized = (Map<?, ?>) json.get("minimized");
+        Path schedule = out.resolve("toy-greedy-45-7/found.schedule");
+        assertAll(
+                () -> assertEquals(ExitCode.VIOLATION, run.exit()),
+                () -> assertEquals("violation", json.get("outcome")),
+                () -> assertEquals("toy", json.get("target")),
+                () -> assertEquals(List.of("greedy-45"), json.get("bugs")),
+                () -> assertEquals(7L, json.get("seed")),
+                () -> assertEquals("random", json.get("strategy")),
+                () -> assertEquals("fair-share", ((Map<?, ?>) json.get("violation")).get("invariant")),
+                () -> assertEquals(schedule.toString(), found.get("schedule")),
+                () -> assertEquals(true, found.get("verified")),
+                () -> assertTrue((long) found.get("deliveries") > 0),
+                () -> assertTrue((long) json.get("executions") > (long) found.get("execution")),
+                () -> assertTrue((double) json.get("seconds") > 0),
+                () -> assertEquals(schedule.resolveSibling("minimized.schedule").toString(), minimized.get("schedule")),
+                () -> assertEquals(true, minimized.get("oneMinimal")),
+                () -> assertEquals(true, minimized.get("verified")),
+                () -> assertTrue((long) minimized.get("deliveries") <= (long) found.get("deliveries")),
+                () -> assertTrue((long) minimized.get("externals") <= (long) found.get("externals")),
+                () -> assertTrue((long) minimized.get("replays") > 0),
+                () -> assertTrue((long) minimized.get("nodes") >= 2),
+                () -> assertEquals(schedule.resolveSibling("report.html").toString(), json.get("report")),
+                () -> assertEquals(List.of(), json.get("violations")),
+                () -> assertEquals(json, CliRun.json(Files.readString(schedule.resolveSibling("summary.json")))));
+    }
+
+    @Test
+    void theSameSeedGivesTheSameBytesForAnyNumberOfJobs() throws IOException {
+        fuzz("--bug", ToyTargets.GREEDY, "--seed", "21", "--jobs", "1");
+        fuzz("--bug", ToyTargets.GREEDY, "--seed", "21", "--jobs", "3");
+        assertEquals(found("toy-greedy-45-21"), found("toy-greedy-45-21-2"));
+        for (String file : List.of("minimized.schedule", "minimized.trace")) {
+            assertEquals(
+                    Files.readString(out.resolve("toy-greedy-45-21").resolve(file)),
+                    Files.readString(out.resolve("toy-greedy-45-21-2").resolve(file)));
+        }
+    }
+
+    @Test
+    void originalFindIsReplayedIfMinimizationIsOff() {
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize");
+        assertTrue(run.out().endsWith("found.schedule\n"), run.out());
+        assertFalse(Files.exists(out.resolve("toy-greedy-45-7/minimized.schedule")));
+        assertNull(fuzz("--bug", ToyTargets.GREEDY, "--no-minimize", "--json").json().get("minimized"));
+    }
+
+    @Test
+    void withoutAViolationItPassesAndNamesItsSeed() {
+        CliRun run = fuzz("--executions", "50");
+        assertEquals(ExitCode.OK, run.exit());
+        assertTrue(run.out().matches("(?s)seed [0-9]+: toy\nno violation: 50 executions in .*"), run.out());
+        Map<?, ?> json = fuzz("--executions", "50", "--json").json();
+        assertEquals("passed", json.get("outcome"));
+        assertEquals(50L, json.get("executions"));
+        assertNull(json.get("violation"));
+        assertNull(json.get("found"));
+    }
+
+    @Test
+    void campaignWithoutFindsLeavesNoFiles() {
+        Path none = out.resolve("not/there/yet");
+        assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
+        assertFalse(Files.exists(out.resolve("not")));
+        CliRun covered = CliRun.toy(
+                "fuzz", "toy", "--executions", "5", "--seed", "3", "--coverage", "--out", none.toString());
+        assertEquals(ExitCode.OK, covered.exit());
+        assertTrue(Files.exists(none.resolve("toy-none-3/summary.json")));
+    }
+
+    @Test
+    void timeBudgetEndsTheCampaign() {
+        CliRun run = fuzz("--time", "200ms", "--quiet");
+        assertEquals(ExitCode.OK, run.exit());
+        assertTrue(run.out().matches(
+                "seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?virtual time: .*\nnot checked: .*\n"),
+                run.out());
+    }
+
+    @Test
+    void keepGoingListsEveryDistinctViolation() throws IOException {
+        Map<?, ?> json =
+                fuzz("--bug", ToyTargets.GREEDY, "--keep-going", "--executions", "200", "--seed", "1", "--json")
+                        .json();
+        List<?> violations = (List<?>) json.get("violations");
+        assertEquals(200L, json.get("executions"));
+        assertEquals(1, violations.size());
+        assertTrue((long) json.get("deliveriesPerSecond") > 0);
+        assertEquals("fair-share", ((Map<?, ?>) violations.get(0)).get("invariant"));
+        assertEquals(true, ((Map<?, ?>) violations.get(0)).get("verified"));
+        Path campaign = out.resolve("toy-greedy-45-1/campaign.html");
+        assertEquals(campaign.toString(), json.get("campaign"));
+        String page = Files.readString(campaign);
+        assertTrue(page.contains("<h2><a href=\"report.html\">fair-share</a></h2>"), page);
+        assertTrue(page.contains("<dt>executions</dt><dd>200</dd>"), page);
+        assertTrue(Files.exists(campaign.resolveSibling("report.html")));
+        assertFalse(page.contains("What each strategy came to"), "there is one only");
+    }
+
+    @Test
+    void keepGoingMinimizesEachDistinctViolation() throws IOException {
+        String[] options = {"--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--keep-going", "--executions",
+            "200", "--seed", "1"};
+        CliRun run = fuzz(options);
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        Path folder = out.resolve("toy-greedy-45+tired-47-1");
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.out().contains("\nfound-2.schedule minimized to "), run.out());
+        assertTrue(run.out().endsWith(" replay " + folder.resolve("minimized.schedule") + "\n"), run.out());
+        String page = Files.readString(folder.resolve("campaign.html"));
+        for (String number : List.of("", "-2")) {
+            Schedule small =
+                    ScheduleFile.read(folder.resolve("minimized" + number + ".schedule").toString()).schedule();
+            Schedule found = ScheduleFile.read(folder.resolve("found" + number + ".schedule").toString()).schedule();
+            String invariant = found.header().violation().split(" ")[0];
+            assertEquals(invariant, small.header().violation().split(" ")[0]);
+            assertTrue(small.deliveries() < found.deliveries(), small.length() + " of " + found.length());
+            assertTrue(Files.readString(folder.resolve("minimized" + number + ".trace"))
+                    .contains("# " + invariant + " is violated: "));
+            assertTrue(page.contains("<br>minimized: " + small.length() + ", <a href=\"minimized" + number
+                    + ".schedule\"><code>minimized" + number + ".schedule</code></a>"), page);
+        }
+        assertTrue(Files.readString(folder.resolve("found-2.html")).contains("\"name\":\"minimized\""));
+
+        Map<?, ?> json = fuzz(Stream.concat(Stream.of(options), Stream.of("--json")).toArray(String[]::new)).json();
+        List<?> violations = (List<?>) json.get("violations");
+        assertEquals(2, violations.size());
+        Map<?, ?> second = (Map<?, ?>) ((Map<?, ?>) violations.get(1)).get("minimized");
+        assertEquals(json.get("minimized"), ((Map<?, ?>) violations.get(0)).get("minimized"));
+        assertTrue(String.valueOf(second.get("schedule")).endsWith("-2/minimized-2.schedule"), second.toString());
+        assertEquals(true, second.get("verified"));
+    }
+
+    @Test
+    void theCampaignPageShowsItsCoverage() throws IOException {
+        fuzz("--bug", ToyTargets.GREEDY, "--keep-going", "--executions", "300", "--seed", "1", "--coverage",
+                "--no-minimize");
+        String page = Files.readString(out.resolve("toy-greedy-45-1/campaign.html"));
+        for (String part : List.of("<h2>Coverage growth</h2>", "<th scope=\"row\">300</th>",
+                "<h2>Messages by mode of the receiving node</h2>", "<th scope=\"row\">hello</th>")) {
+            assertTrue(page.contains(part), part + " is not in " + page);
+        }
+    }
+
+    @Test
+    void onlyTheInvariantsNamedAreChecked() {
+        assertEquals(ExitCode.OK,
+                fuzz("--bug", ToyTargets.GREEDY, "--executions", "100", "--invariant", "sane").exit());
+        assertEquals(ExitCode.VIOLATION,
+                fuzz("--bug", ToyTargets.GREEDY, "--executions", "100", "--invariant", "sane,fair-share").exit());
+    }
+
+    @Test
+    void aScheduleRecordsTheSelectedInvariants() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--seed", "7", "--invariant", "sane",
+                "--check-every", "2", "--no-minimize");
+        assertTrue(run.out().endsWith("found.schedule\n"), run.out());
+        String folder = "toy-greedy-45+tired-47-7";
+        assertTrue(found(folder).contains("\ninvariants: sane\ncheck-every: 2\nviolation: sane\n"), found(folder));
+        Path schedule = out.resolve(folder).resolve("found.schedule");
+        assertEquals(ExitCode.VIOLATION, CliRun.toy("replay", schedule.toString()).exit());
+        assertEquals(ExitCode.NOT_REPRODUCED,
+                CliRun.toy("replay", schedule.toString(), "--invariant", "fair-share").exit());
+    }
+
+    @Test
+    void findIsReportedBeforeItIsMinimized() {
+        String said = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--minimize-time", "30s").out();
+        int found = said.indexOf("  replay it with ");
+        assertTrue(said.indexOf("fair-share violated by ") < found && found < said.indexOf("\nminimized to "), said);
+    }
+
+    @Test
+    void identityHashesInViolationsAreIgnored() {
+        Map<?, ?> json = fuzz("--bug", ToyTargets.NAMELESS, "--seed", "7", "--json").json();
+        assertEquals(true, ((Map<?, ?>) json.get("found")).get("verified"), json::toString);
+        assertEquals(true, ((Map<?, ?>) json.get("minimized")).get("verified"), json::toString);
+    }
+
+    @Test
+    void vacuousChecksAreReported() {
+        CliRun run = fuzz("--executions", "20", "--commands", "0");
+        assertTrue(run.out().contains("\nnot checked: clients issued no commands"), run.out());
+        Map<?, ?> json = fuzz("--executions", "20", "--json").json();
+        String first = (String) ((List<?>) json.get("unchecked")).get(0);
+        assertTrue(first.matches("answers, because none of [0-9,]+ commands was answered"), first);
+    }
+
+    @Test
+    void aFindThatDoesNotReplayIsKeptAsUnverified() {
+        CliRun run = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3", "--json");
+        Map<?, ?> json = run.json();
+        Map<?, ?> found = (Map<?, ?>) json.get("found");
+        Path schedule = out.resolve("toy-flaky-3/unrepeatable.schedule");
+        assertEquals(ExitCode.DIVERGED, run.exit());
+        assertEquals("error", json.get("outcome"));
+        assertEquals(11L, json.get("exit"));
+        assertEquals(schedule.toString(), found.get("schedule"));
+        assertEquals(false, found.get("verified"));
+        assertTrue(Files.exists(schedule));
+        assertFalse(Files.exists(schedule.resolveSibling("found.schedule")));
+        CliRun forPeople = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3");
+        assertTrue(forPeople.out().contains("possible causes"), forPeople.out());
+        assertTrue(forPeople.out().contains("-2/unrepeatable.schedule: diverged"), forPeople.out());
+        assertFalse(forPeople.out().contains("found.schedule"), forPeople.out());
+    }
+
+    /** A stub main class that the fresh JVM runs instead of a replay. */
+    static final class Rejecting {
+        private Rejecting() {}
+
+        public static void main(String[] arguments) {
+            System.out.println("it was " + arguments[0]);
+            System.exit(ExitCode.REJECTED);
+        }
+    }
+
+    private CliRun verifiedBy(String mainClass) {
+        return CliRun.with(ToyMain.catalog(), new FreshJvm(mainClass), "fuzz", "toy", "--bug", ToyTargets.GREEDY,
+                "--seed", "7", "--json", "--out", out.toString());
+    }
+
+    @Test
+    void freshJvmFailureIsNotBlamedOnTheTarget() {
+        CliRun run = verifiedBy("no.such.Main");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.err().contains("could not be replayed in a fresh JVM: it ended with exit code 1: "), run.err());
+        assertNull(((Map<?, ?>) run.json().get("found")).get("verified"));
+        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/found.schedule")));
+    }
+
+    @Test
+    void uncontrolledBehaviorInAFreshJvmIsRejected() {
+        CliRun run = verifiedBy(Rejecting.class.getName());
+        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals("rejected", run.json().get("outcome"));
+        assertEquals("in a fresh JVM: it was replay", ((Map<?, ?>) run.json().get("rejected")).get("what"));
+        assertEquals(false, ((Map<?, ?>) run.json().get("found")).get("verified"));
+        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/unrepeatable.schedule")));
+    }
+
+    @Test
+    void outOfMemoryKeepsEarlierFindsAndReportsTheSeed() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.EXHAUSTING, "--keep-going", "--jobs", "1",
+                "--json");
+        Map<?, ?> json = run.json();
+        String message = (String) json.get("message");
+        String seed = String.valueOf(json.get("seed"));
+        assertEquals(ExitCode.INTERNAL, run.exit(), run.toString());
+        assertTrue(message.contains("no memory today"), message);
+        assertTrue(message.endsWith(" --seed=" + seed), message);
+        assertTrue(run.err().startsWith("seed " + seed + ": toy with greedy-45, exhausting\n"), run.err());
+        assertTrue(found("toy-greedy-45+exhausting-" + seed).contains("violation: fair-share"));
+        Files.delete(Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1")));
+    }
+
+    @Test
+    void uncontrolledBehaviorIsRejectedWithAStackTrace() {
+        CliRun run = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3");
+        assertEquals(ExitCode.REJECTED, run.exit());
+        assertTrue(run.out().contains("waited for a lock"), run.out());
+        assertTrue(run.out().contains("IllegalStateException: waited here"), run.out());
+        assertTrue(run.out().contains("  at dev.heddle.cli.ToyTargets"), run.out());
+        Path schedule = out.resolve("toy-blocking-3/found.schedule");
+        assertTrue(Files.exists(schedule));
+        assertTrue(run.out().endsWith("\nreplay it with\n./heddle replay " + schedule + "\n"), run.out());
+        Map<?, ?> json = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3", "--json").json();
+        assertEquals("rejected", json.get("outcome"));
+        assertEquals("do not wait", ((Map<?, ?>) json.get("rejected")).get("remedy"));
+    }
+
+    @Test
+    void aTargetThatCannotBeOpenedIsAnInternalErrorWithItsStackInAFile() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.BROKEN, "--json");
+        String message = (String) run.json().get("message");
+        assertEquals(ExitCode.INTERNAL, run.exit());
+        assertTrue(message.contains("no system today"), message);
+        assertTrue(message.contains("please report it"), message);
+        Path log = Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1"));
+        assertTrue(Files.readString(log).contains("UnsupportedOperationException"));
+        Files.delete(log);
+        CliRun debugging = fuzz("--bug", ToyTargets.BROKEN, "--debug");
+        assertTrue(debugging.err().contains("\tat dev.heddle.cli.ToyTargets"), debugging.err());
+    }
+
+    @Test
+    void theWeightsAndFaultsGivenAreUsed() throws IOException {
+        fuzz("--network", "udp", "--faults", "drop", "--weights", "drop=0.1,command=0", "--bug", ToyTargets.GREEDY,
+                "--seed", "5", "--executions", "1000", "--commands", "3");
+        String schedule = found("toy-greedy-45-5");
+        assertTrue(schedule.contains("network: udp\n"), schedule);
+        assertFalse(schedule.contains("\ncommand "), schedule);
+    }
+
+    @Test
+    void targetOptionsAreRecorded() throws IOException {
+        fuzz("--target-option", "polite=very", "--bug", ToyTargets.GREEDY, "--seed", "5", "--nodes", "3", "--timing",
+                "simulated");
+        String schedule = found("toy-greedy-45-5");
+        assertTrue(schedule.contains("target-options: polite=very\ntiming: simulated\n"), schedule);
+        assertTrue(schedule.contains("nodes: 3\n"), schedule);
+    }
+
+    @Test
+    void minimizationFailureDoesNotEndTheCampaign() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.STUBBORN, "--seed", "7", "--keep-going", "--executions", "20");
+        Path folder = out.resolve("toy-stubborn-7");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.err().contains("heddle: " + folder.resolve("found.schedule") + " could not be minimized: "),
+                run.err());
+        assertTrue(run.err().contains("no system today"), run.err());
+        assertTrue(Files.exists(folder.resolve("summary.json")));
+        assertTrue(Files.exists(folder.resolve("campaign.html")));
+        assertTrue(Files.exists(folder.resolve("report.html")));
+    }
+
+    @Test
+    void findIsMinimizedEvenIfItCannotBeExplained() throws IOException {
+        CliRun run = fuzz("--bug", ToyTargets.ODD_ONE_OUT, "--seed", "7");
+        Path folder = out.resolve("toy-odd-one-out-7");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.err().contains("heddle: minimized.trace could not be generated: "), run.err());
+        assertTrue(Files.exists(folder.resolve("minimized.schedule")));
+        assertTrue(Files.exists(folder.resolve("summary.json")));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An interrupted process saves its results and reports the interrupt. */
+@Tag("long")
+class InterruptTest {
+    @TempDir
+    private Path out;
+
+    private Path temporary;
+
+    @BeforeEach
+    void nameTheTemporaryFolder() {
+        temporary = out.resolve("temporary");
+    }
+
+    @Test
+    void interruptedCampaignReportsItsResults() throws IOException, InterruptedException {
+        Path stdout = out.resolve("stdout");
+        Process process = start(stdout, "fuzz", "toy", "--bug", ToyTargets.SLOW, "--seed", "9", "--json", "--out",
+                out.toString());
+        waitForTheFirstDelivery(process);
+        process.destroy();
+        assertTrue(process.waitFor(60, TimeUnit.SECONDS));
+        Map<?, ?> json = (Map<?, ?>) CliRun.json(Files.readString(stdout));
+        assertEquals(ExitCode.INTERRUPTED, process.exitValue());
+        assertEquals("interrupted", json.get("outcome"));
+        assertTrue(Files.notExists(out.resolve("toy-slow-9")), "nothing was found");
+    }
+
+    @Test
+    void interruptIsReportedEvenIfNothingCanBeSaved() throws IOException, InterruptedException {
+        Path stdout = out.resolve("stdout");
+        Process process = start(stdout, "audit", "toy", "--bug", ToyTargets.SLOW, "--executions", "100000", "--json");
+        waitForTheFirstDelivery(process);
+        process.destroy();
+        assertTrue(process.waitFor(60, TimeUnit.SECONDS));
+        assertEquals(ExitCode.INTERRUPTED, process.exitValue());
+        assertEquals("interrupted", ((Map<?, ?>) CliRun.json(Files.readString(stdout))).get("outcome"));
+        try (Stream<Path> left = Files.list(temporary)) {
+            assertEquals(List.of(), left.toList());
+        }
+    }
+
+    private Process start(Path stdout, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Djava.io.tmpdir=" + Files.createDirectories(temporary), "-cp",
+                System.getProperty("java.class.path"), ToyMain.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectOutput(stdout.toFile()).start();
+    }
+
+    private static void waitForTheFirstDelivery(Process process) throws IOException {
+        BufferedReader err =
+                new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
+        String line = err.readLine();
+        while (line != null && !line.equals("slowly")) {
+            line = err.readLine();
+        }
+    }
+}

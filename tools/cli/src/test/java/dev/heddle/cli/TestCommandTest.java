@@ -1,0 +1,84 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TestCommandTest {
+    /** The jars of JUnit 5, without its launcher. */
+    static final String JUNIT = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(jar -> jar.matches(".*(junit-jupiter|junit-platform-(engine|commons)|opentest4j)[^/]*\\.jar"))
+            .collect(Collectors.joining(File.pathSeparator));
+
+    @TempDir
+    private Path out;
+
+    private static CliRun heddle(String... arguments) {
+        return CliRun.withTestClasses(
+                Stream.concat(Stream.of(arguments), Stream.of("--classpath", JUNIT)).toArray(String[]::new));
+    }
+
+    private CliRun test(String... arguments) {
+        return heddle(Stream.concat(Stream.of("test", "--out", out.toString()), Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void aFlakyTestIsSavedReportedAndKept() throws IOException {
+        CliRun run = test("OwnFutures", "--executions", "30", "--json");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.err());
+        Map<Object, Map<?, ?>> tests = new HashMap<>();
+        ((List<?>) run.json().get("tests")).forEach(one -> tests.put(((Map<?, ?>) one).get("name"), (Map<?, ?>) one));
+        assertEquals("passed", tests.get("dev.heddle.cases.OwnFutures#sound").get("outcome"));
+        Map<?, ?> racy = tests.get("dev.heddle.cases.OwnFutures#racy");
+        assertEquals("flaky", racy.get("outcome"));
+        assertEquals(30L, racy.get("executions"));
+        assertTrue(Files.readString(out.resolve("TEST-dev.heddle.cases.OwnFutures.xml")).contains("failures=\"1\""));
+        assertTrue(Files.readString(out.resolve("index.html")).contains("OwnFutures/racy.html"));
+
+        String schedule = (String) racy.get("schedule");
+        assertEquals(ExitCode.VIOLATION, heddle("replay", schedule).exit());
+        Files.copy(Path.of(schedule), Files.createDirectory(out.resolve("kept")).resolve("racy.schedule"));
+        CliRun kept = test("OwnFutures", "--executions", "1", "--corpus", out.resolve("kept").toString());
+        assertTrue(kept.out().startsWith("flaky: dev.heddle.cases.OwnFutures#racy fails in its saved"), kept.out());
+    }
+
+    @Test
+    void theFixedOrderPasses() {
+        CliRun run = test("dev.heddle.cases.Own*Futures", "--executions", "1");
+        assertEquals(ExitCode.OK, run.exit(), run.err());
+        assertTrue(run.out().startsWith("2 tests, in the fixed order: 2 passed"), run.out());
+    }
+
+    @Test
+    void aSelectionThatRunsNothingIsRefused() {
+        Map.of("OwnFuturs", "did you mean", "OwnFutures#rasy", "there is no test 'rasy'", "Nothing*", "no tests were")
+                .forEach((name, message) -> {
+                    CliRun run = test(name);
+                    assertEquals(ExitCode.USAGE, run.exit(), name);
+                    assertTrue(run.err().contains(message), run.err());
+                });
+    }
+
+    @Test
+    void aClassThatCannotBeLoadedFails() throws IOException {
+        Path classes = Files.createDirectories(out.resolve("classes"));
+        Files.write(classes.resolve("Broken.class"), "org/junit/".getBytes(StandardCharsets.UTF_8));
+        CliRun run = test("--classpath", classes.toString(), "--scan", classes.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("failed: Broken#(fixture) cannot be run: "), run.out());
+    }
+}

@@ -1,0 +1,165 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Bad input: exit code 2, one line that says what to do, valid JSON. */
+class UsageTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "fuz toy                              | unknown command 'fuz'; did you mean fuzz?",
+        "--jsn                                | unknown option '--jsn'; did you mean --json?",
+        "--seed 1 fuzz toy                    | put --seed after the command: heddle fuzz --seed",
+        "minimize x --bug toy                 | minimize has no option --bug (known for fuzz",
+        "minimize x --jbos 1                  | unknown option '--jbos'; did you mean --jobs?",
+        "fuzz toy -q                          | unknown option '-q' (see heddle fuzz --help)",
+        "debug x.schedule                     | there is no file 'x.schedule'",
+        "minimize                             | missing required parameter",
+        "minimize no.schedule                 | there is no file 'no.schedule'",
+        "minimize no.schedule --time soon     | --time",
+        "''                                   | missing command; use one of fuzz, test, merge, replay, minimize,"
+                + " debug, report, export, audit, list",
+        "fuzz                                 | missing required parameter: 'TARGET'",
+        "fuzz toi                             | unknown target 'toi'; did you mean toy?",
+        "fuzz com.example.Mine                | say where it is with --classpath JARS",
+        "fuzz com.example.Mine --classpath /no/such.jar | class path: there is no '/no/such.jar'",
+        "fuzz toy --classpath target/classes  | 'toy' is bundled, so that --classpath has no effect: remove it",
+        "list toy --classpath target/classes  | 'toy' is bundled, so that --classpath has no effect",
+        "list --classpath target/classes      | list com.example.MyScenario --classpath my.jar",
+        "debug toy --classpath target/classes | 'toy' is bundled, so that --classpath has no effect",
+        "audit toy --classpath target/classes | 'toy' is bundled, so that --classpath has no effect",
+        "fuzz toy --classpath pom.xml         | class path: 'pom.xml' is neither a folder of classes nor a jar",
+        "list --classpath pom.xml             | class path: 'pom.xml' is neither a folder of classes nor a jar",
+        "export x --junit --classpath pom.xml | class path: 'pom.xml' is neither a folder of classes nor a jar",
+        "fuzz toy --classpath=                | --classpath: there is no jar in ''; name the jars and folders",
+        "fuzz toy --classpath src/*           | --classpath: there is no jar in 'src/*'",
+        "fuzz toy --classpath no/such/*       | class path: cannot list the jars of 'no/such/*'; correct the folder",
+        "fuzz toy toy                         | unexpected argument 'toy'",
+        "fuzz toy --bgu x                     | unknown option '--bgu'; did you mean --bug?",
+        "fuzz toy --bug greedy-54             | unknown bug 'greedy-54'; did you mean greedy-45?",
+        "fuzz toy --bug raft-99               | ./heddle list toy shows them",
+        "fuzz toy --bug greedy-45 --bug full-46 | replace the same rule",
+        "fuzz toy --bug none --bug greedy-45  | --bug none cannot be combined with another --bug",
+        "fuzz toy --target-option polit=very  | unknown target option 'polit'; did you mean polite?",
+        "fuzz toy --target-option fixed --nodes 7 | --nodes 7: toy always has 2 nodes (n1, n2); leave --nodes out",
+        "fuzz toy --bug greedy-45,full-46     | one bug each, as in --bug greedy-45 --bug full-46",
+        "fuzz toy --out=                      | --out is empty",
+        "replay x --trace=                    | --trace is empty",
+        "replay x --trace /                   | --trace: '/' is a folder; name a file",
+        "fuzz toy --target-option =x          | must be K or K=V",
+        "fuzz toy --strategy randon           | unknown strategy 'randon'; did you mean random?",
+        "fuzz toy --invariant fairshare       | unknown invariant 'fairshare'; did you mean fair-share?",
+        "fuzz toy --invariant                 | missing required parameter for option '--invariant'",
+        "fuzz toy --network tcp               | unknown network 'tcp'",
+        "fuzz toy --timing simulatd           | unknown timing 'simulatd'; did you mean simulated?",
+        "fuzz toy --faults crsh               | unknown fault 'crsh'; did you mean crash?",
+        "fuzz toy --invariant durability      | unknown invariant 'durability'",
+        "fuzz toy --weights crash=1           | the fault 'crash' is off; switch it on with --faults crash",
+        "fuzz toy --faults crash --weights heal=1 | switch it on with --faults crash,partition",
+        "fuzz toy --weights drop=1            | 'drop' does not exist on a fifo network",
+        "fuzz toy --faults drop               | 'drop' does not exist on a fifo network",
+        "fuzz toy --faults none,crash         | faults: 'none' cannot be combined with 'crash'",
+        "fuzz toy --timing simulated --strategy pct | the strategy 'pct' has no effect in simulated time",
+        "fuzz toy --timing simulated --weights timer=1 | --weights 'timer' has no effect in simulated time",
+        "fuzz toy --weights comand=3          | unknown weight 'comand'; did you mean command?",
+        "fuzz toy --weights command=-1        | must be of the form KIND=NUMBER",
+        "fuzz toy --weights timer=1,timer=2   | --weights 'timer' is given twice",
+        "fuzz toy --weights timer=1e3         | (digits and a point)",
+        "fuzz toy --target-option polite --target-option polite=very | 'polite' is given twice",
+        "fuzz toy --weights command           | must be of the form KIND=NUMBER",
+        "fuzz toy --nodes 0                   | --nodes must be from 1 to 1000",
+        "fuzz toy --nodes four                | --nodes': 'four' is not an int",
+        "fuzz toy --jobs 1.5                  | --jobs': '1.5' is not an int",
+        "fuzz toy --jobs 9999999999           | '9999999999' is not an int",
+        "fuzz toy --executions ten            | --executions': 'ten' is not a long",
+        "fuzz toy --keep-going=maybe          | 'maybe' is not a boolean",
+        "fuzz toy --commands -1               | --commands must not be negative",
+        "fuzz toy --executions 0              | --executions must be at least 1",
+        "fuzz toy --time 60                   | a positive number and a unit",
+        "fuzz toy --jobs 0                    | --jobs must be from 1",
+        "minimize x --jobs 2000               | --jobs must be from 1 to 1024, was 2000",
+        "fuzz toy --max-deliveries 0          | --max-deliveries must be at least 1",
+        "fuzz toy --check-every 0             | --check-every must be at least 1",
+        "fuzz toy --out /dev/null/x           | cannot write to '/dev/null/x' ('/dev/null' is not a folder);"
+                + " name another folder with --out DIR",
+        "fuzz toy --out /proc/x               | cannot write to '/proc/x' (cannot create a file in /proc)",
+        "fuzz toy --seed x                    | --seed': 'x' is not a long",
+        "fuzz toy --seed 99999999999999999999 | '99999999999999999999' is not a long",
+        "replay                               | missing required parameter: 'SCHEDULE'",
+        "replay /no/such.schedule             | there is no file '/no/such.schedule'",
+        "replay /                             | '/' is not a file",
+        "replay a b --trace t                 | --trace takes one schedule",
+        "replay a --times 0                   | --times must be at least 1",
+        "audit toi                            | unknown target or schedule 'toi'; did you mean toy?",
+        "audit nofile                         | a schedule is a file, a target of your own is a class name"
+                + " with --classpath JARS",
+        "debug nofile                         | unknown target or schedule 'nofile'",
+        "audit toy --executions 1 --record /  | the recording '/' cannot be written (it is a folder)",
+        "audit /no/such.schedule              | there is no file",
+        "audit toy --executions 0             | --executions must be at least 1",
+        "audit ../../raft-target/yardsticks/raft-45.schedule --bug none | --bug has no effect on a schedule",
+        "audit ../../raft-target/yardsticks/raft-45.schedule --seed 1 | --seed has no effect on a schedule",
+        "audit ../../raft-target/yardsticks/raft-45.schedule --faults all | --faults has no effect on a schedule",
+        "debug ../../raft-target/yardsticks/raft-45.schedule --seed 1 | --seed has no effect on a schedule",
+        "audit ../../raft-target/yardsticks/raft-45.schedule | unknown target 'raft'",
+        "list toi                             | unknown target 'toi'; did you mean toy?",
+    })
+    void badInputIsRejected(String commandLine, String message) {
+        List<String> arguments = new ArrayList<>(commandLine.isEmpty() ? List.of() : List.of(commandLine.split(" +")));
+        CliRun plain = CliRun.toy(arguments.toArray(String[]::new));
+        assertEquals(ExitCode.USAGE, plain.exit(), plain.toString());
+        assertTrue(plain.err().startsWith("heddle: "), plain.err());
+        assertTrue(plain.err().contains(message), plain.err());
+        assertEquals(1, plain.err().lines().count(), plain.err());
+        assertEquals("", plain.out());
+
+        if (!arguments.isEmpty()) {
+            arguments.add(1, "--json");
+            CliRun json = CliRun.toy(arguments.toArray(String[]::new));
+            assertEquals(ExitCode.USAGE, json.exit(), json.toString());
+            assertEquals("error", json.json().get("outcome"));
+            assertEquals(2L, json.json().get("exit"));
+        }
+    }
+
+    @Test
+    void stacksAreForDebuggingOnly() {
+        assertTrue(CliRun.toy("fuzz", "toi", "--debug").err().contains("\tat "));
+        assertFalse(CliRun.toy("fuzz", "toi").err().contains("\tat "));
+    }
+
+    @Test
+    void helpAndVersionAreNoErrors() {
+        for (String command : List.of("fuzz", "replay", "audit", "list")) {
+            CliRun help = CliRun.toy(command, "--help");
+            assertEquals(ExitCode.OK, help.exit());
+            assertTrue(help.out().contains("Usage: heddle " + command), help.out());
+        }
+        CliRun version = CliRun.toy("--version");
+        assertEquals(ExitCode.OK, version.exit());
+        assertTrue(version.out().matches("(?s)Heddle .*\nJDK .*\nAkka .*\n"), version.out());
+    }
+
+    @Test
+    void negativeSeedIsAccepted() {
+        assertEquals(ExitCode.OK, CliRun.toy("replay", "--help", "--debug").exit());
+        assertTrue(CliRun.toy("fuzz", "toy", "--seed", "-5", "--executions", "0").err().contains("--executions"));
+    }
+
+    @Test
+    void commandsAndOptionsAreCompleted() {
+        CliRun run = CliRun.toy("completion");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        for (String part : List.of("_picocli_heddle_fuzz()", "_picocli_heddle_export()", "--max-deliveries")) {
+            assertTrue(run.out().contains(part), part);
+        }
+    }
+}

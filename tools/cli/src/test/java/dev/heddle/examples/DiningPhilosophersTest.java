@@ -1,0 +1,21 @@
+package dev.heddle.examples;
+
+import org.junit.jupiter.api.Test;
+
+/** Verifies the claims in examples/protocols/dining-philosophers/README.md. */
+class DiningPhilosophersTest {
+    @Test
+    void philosophersStarveIfAllReachLeftFirst() {
+        Bundled.of("dining-philosophers", "left-first").isFoundAndBecomes("no-progress", 0, 4, 500);
+    }
+
+    @Test
+    void noPhilosopherStarvesIfOneReachesRightFirst() {
+        Bundled.of("dining-philosophers").isSilent(300);
+    }
+
+    @Test
+    void savedSchedulesReplay() throws Exception {
+        Bundled.keptSchedulesReplay("examples/protocols/dining-philosophers");
+    }
+}

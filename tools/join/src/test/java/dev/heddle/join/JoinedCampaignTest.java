@@ -1,0 +1,261 @@
+package dev.heddle.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.hazelcast.core.DistributedObject;
+import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import dev.heddle.harness.coverage.Coverage;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.ExecutionQueue;
+import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.Candidate;
+import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Experiment;
+import dev.heddle.minimizer.Matching;
+import dev.heddle.runner.CampaignSettings;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs several members in one JVM. Executions are stubs that report a find at given execution numbers. */
+@Tag("long")
+class JoinedCampaignTest {
+    private final List<String> notes = new CopyOnWriteArrayList<>();
+    private final List<JoinedCampaign> members = new ArrayList<>();
+    /** Free ports, so that other campaigns on this machine are not disturbed. */
+    private final List<Integer> ports = List.of(freePort(), freePort(), freePort());
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    @AfterEach
+    void close() {
+        members.forEach(JoinedCampaign::close);
+        threads.shutdown();
+    }
+
+    private static int freePort() {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private JoinedCampaign join() {
+        return join("1");
+    }
+
+    private JoinedCampaign join(String seed) {
+        JoinedCampaign member = (JoinedCampaign) new HazelcastJoining().join(
+                ports.stream().map(port -> "localhost:" + port).toList(), "127.0.0.1:" + ports.get(members.size()),
+                settings(seed), notes::add);
+        members.add(member);
+        return member;
+    }
+
+    private static CampaignSettings settings(String seed) {
+        return new CampaignSettings(new TreeMap<>(Map.of("--seed", seed)));
+    }
+
+    private static CampaignOptions options(boolean keepGoing) {
+        return new CampaignOptions(null, Set.of(), null, null, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
+    }
+
+    private static Find find(long execution) {
+        Violation violation = Violation.of("kind" + execution % 10, List.of(), "");
+        return new Find(execution, new Outcome.Violated(violation), new Schedule(Header.of("x", 1, 1), List.of()));
+    }
+
+    /** Returns a task that runs a member and returns its finds. The member vanishes at a given execution. */
+    private static Callable<SortedSet<Long>> work(
+            JoinedCampaign member, CampaignOptions options, Set<Long> violating, long vanishesAt) {
+        return () -> {
+            SortedSet<Long> finds = new TreeSet<>();
+            ExecutionQueue queue = member.queue(options);
+            for (long i = queue.next(); i >= 0; i = queue.next()) {
+                if (i >= vanishesAt) {
+                    member.hazelcast().getLifecycleService().terminate();
+                    return finds;
+                } else if (violating.contains(i)) {
+                    finds.add(i);
+                    queue.found(find(i), !options.keepGoing());
+                }
+            }
+            return finds;
+        };
+    }
+
+    private List<SortedSet<Long>> results(CampaignOptions options, Set<Long> violating, long... vanishing)
+            throws Exception {
+        List<Future<SortedSet<Long>>> running = new ArrayList<>();
+        for (long at : vanishing) {
+            running.add(threads.submit(work(join(), options, violating, at)));
+        }
+        List<SortedSet<Long>> results = new ArrayList<>();
+        for (Future<SortedSet<Long>> result : running) {
+            results.add(result.get());
+        }
+        return results;
+    }
+
+    @Test
+    void executionsOfVanishedMemberAreTakenOver() throws Exception {
+        Set<Long> violating = Set.of(2_007L, 2_017L, 9_003L, 49_999L);
+        List<SortedSet<Long>> all = results(options(true), violating, 2_000, Long.MAX_VALUE);
+        assertTrue(all.get(1).containsAll(Set.of(2_007L, 9_003L, 49_999L)), all.get(1)::toString);
+    }
+
+    @Test
+    void eachMemberHasTheLowestFind() throws Exception {
+        List<SortedSet<Long>> all = results(options(false), Set.of(30_001L, 40_002L), Long.MAX_VALUE, Long.MAX_VALUE);
+        assertEquals(30_001L, all.get(0).first());
+        assertEquals(30_001L, all.get(1).first());
+    }
+
+    @Test
+    void findThatPassesElsewhereIsRejected() throws Exception {
+        JoinedCampaign finder = join();
+        work(finder, options(false), Set.of(5L), Long.MAX_VALUE).call();
+        UncontrolledException rejected = assertThrows(
+                UncontrolledException.class, work(join(), options(false), Set.of(), Long.MAX_VALUE)::call);
+        assertEquals("execution 5 failed in another process, but passes here", rejected.getMessage());
+    }
+
+    @Test
+    void countsOfAllMembersAreAddedUp() throws Exception {
+        JoinedCampaign one = join();
+        JoinedCampaign other = join();
+        one.queue(options(false));
+        other.queue(options(false));
+        Tally tally = new Tally(
+                10, 20, 3, 2, Extent.NONE, new TreeMap<>(), new TreeMap<>(), new Coverage(), 2_000_000_000L);
+        assertEquals(1, one.processes(tally).size());
+        assertEquals(
+                Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",
+                        "127.0.0.1:" + ports.get(1) + "  10 executions, 5/s"),
+                Set.copyOf(other.processes(tally)));
+        Future<Tally> total = threads.submit(() -> one.total(tally));
+        assertEquals(20, other.total(tally).executions());
+        assertEquals(20, total.get().executions());
+    }
+
+    @Test
+    void candidateThatPassedElsewhereIsNotReplayed() {
+        Candidate candidate = new Candidate(
+                new Schedule(Header.of("x", 1, 1).withTiming(Timing.SIMULATED), List.of()), Matching.EQUAL);
+        SlowExperiment first = new SlowExperiment();
+        SlowExperiment second = new SlowExperiment();
+        for (SlowExperiment experiment : List.of(first, second)) {
+            Experiment shared = join().shared(experiment);
+            shared.run(candidate);
+            shared.run(candidate);
+            shared.run(candidate);
+        }
+        assertEquals(2, first.replays, "the first replay shows that it takes long, the second is remembered");
+        assertEquals(1, second.replays);
+    }
+
+    private static final class SlowExperiment implements Experiment {
+        private int replays;
+
+        @Override
+        public Execution run(Candidate candidate) {
+            replays++;
+            long startNanos = System.nanoTime();
+            while (System.nanoTime() - startNanos < 11_000_000L) {
+                Thread.onSpinWait();
+            }
+            return null;
+        }
+
+        @Override
+        public void close() {
+            // There is nothing to release.
+        }
+    }
+
+    @Test
+    void otherSettingsAreRefused() {
+        join("1");
+        UsageException refused = assertThrows(UsageException.class, () -> join("2"));
+        assertTrue(refused.getMessage().contains("--seed is '2' here and '1' in another one"), refused::getMessage);
+    }
+
+    /** Simulates a crash of all processes that held the state. */
+    @Test
+    void lostStateIsReplaced() throws Exception {
+        JoinedCampaign member = join();
+        CampaignOptions options = options(true);
+        ExecutionQueue queue = member.queue(options);
+        long found = queue.next();
+        queue.found(find(found), false);
+        member.hazelcast().getDistributedObjects().forEach(DistributedObject::destroy);
+        for (long i = queue.next(); i >= 0; i = queue.next()) {
+            assertTrue(i > 0, "the first execution is not repeated, since its find is known");
+        }
+        assertTrue(work(join(), options, Set.of(found), Long.MAX_VALUE).call().contains(found));
+    }
+
+    @Test
+    void processThatLosesAllOthersGoesOnAlone() throws Exception {
+        JoinedCampaign member = join();
+        ExecutionQueue queue = member.queue(options(false));
+        queue.next();
+        member.hazelcast().getLifecycleService().terminate();
+        long executions = 1;
+        while (queue.next() >= 0) {
+            executions++;
+        }
+        assertEquals(50_000, executions);
+    }
+
+    @Test
+    void objectsAreNotExchanged() {
+        JoinedCampaign member = join();
+        Object object = new java.util.concurrent.atomic.AtomicReference<>("x");
+        assertThrows(HazelcastSerializationException.class, () -> member.hazelcast().getMap("m").put("k", object));
+    }
+
+    @Test
+    void unusableAddressesAreRefused() {
+        assertRefused("no-such-host.invalid", "127.0.0.1", "there is no host 'no-such-host.invalid'");
+        assertRefused("192.0.2.1", "127.0.0.1", "needs --bind");
+        assertRefused("localhost", "127.0.0.1:x", "'x' is not a port");
+        assertRefused("localhost", "192.0.2.1", "this machine has no address 192.0.2.1");
+        join();
+        int taken = ports.get(0);
+        assertRefused("localhost:" + taken, "127.0.0.1:" + taken, "port " + taken + " is in use on 127.0.0.1");
+    }
+
+    private void assertRefused(String host, String address, String message) {
+        UsageException refused = assertThrows(
+                UsageException.class, () -> new HazelcastJoining().join(
+                        List.of(host), address, settings("1"), notes::add));
+        assertTrue(refused.getMessage().contains(message), refused::getMessage);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.heddle.junit;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The extension depends on the runner and the engine, but neither on targets nor on Akka. */
+class DependencyTest {
+    @Test
+    void theExtensionKnowsNoTargets() {
+        classes().should().onlyDependOnClassesThat(resideInAnyPackage(
+                "dev.heddle.junit..", "dev.heddle.harness..", "dev.heddle.minimizer..",
+                "dev.heddle.runner..", "dev.heddle.loading..", "dev.heddle.api..", "org.junit..",
+                "org.opentest4j..", "sbt.testing..", "org.slf4j..", "java.."))
+                .check(new ClassFileImporter().importPath(Path.of("target/classes")));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.heddle.maven;
+
+import dev.heddle.jvm.agent.AgentJar;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Runs Heddle's command line in a separate JVM.
+ *
+ * @param classPath the class path of Heddle itself
+ * @param flags the flags of the JVM
+ * @param folder the working directory, to which printed paths are relative
+ * @param log receives the lines of standard error
+ */
+record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consumer<String> log) {
+    /**
+     * The flags for a command of less than about 20 s, in which the optimizing compiler costs more than it gains.
+     * Without that compiler, the JVM would reserve too little room for code.
+     */
+    static final List<String> SHORT_RUN = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
+
+    /** Flags for every child JVM. The first two silence the warnings of JDK 24+ about Unsafe. */
+    private static final List<String> OWN_FLAGS = List.of(
+            "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
+            "-XX:-OmitStackTraceInFastThrow",
+            // With less inlining, the optimizing compiler takes less time from the workers.
+            "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5",
+            "-Dsun.stdout.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
+            // Makes reports suggest "mvn heddle:replay" instead of this JVM's own command line.
+            "-Dheddle.replay=" + HeddleMojo.REPLAY);
+
+    /** The prefix that distinguishes Heddle's messages from the application's output. */
+    private static final String OWN_MESSAGE = "heddle: ";
+    /** The prefix of the lines that tell what a long run is doing. */
+    private static final String PROGRESS = "progress: ";
+
+    /** Runs a command that uses the terminal of this JVM. Returns its exit code. */
+    int show(List<String> arguments) throws IOException {
+        return waitFor(builder(arguments).inheritIO().start());
+    }
+
+    private static int waitFor(Process process) throws IOException {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            process.destroy();
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting for Heddle's JVM", e);
+        }
+    }
+
+    /** Runs a command that has the option {@code --json}. Returns its JSON. */
+    ResultJson run(List<String> arguments) throws IOException {
+        Path output = Files.createTempFile("heddle-", ".json");
+        try {
+            Process process = builder(arguments).redirectOutput(output.toFile()).start();
+            try {
+                process.getOutputStream().close();
+                List<String> messages = logUntilMessage(process.errorReader().lines().iterator());
+                int exit = waitFor(process);
+                String text = Files.readString(output);
+                if (text.isBlank()) {
+                    messages.forEach(log);
+                    throw new IOException("Heddle's JVM ended with exit code " + exit + " and printed nothing to"
+                            + " standard output; see the lines above");
+                }
+                ResultJson json = ResultJson.parse(text);
+                unreported(messages, json.text("message")).forEach(log);
+                return json;
+            } finally {
+                process.destroy();
+            }
+        } finally {
+            Files.delete(output);
+        }
+    }
+
+    /** Logs the progress, and the lines before Heddle's first message. Returns the remaining lines. */
+    List<String> logUntilMessage(Iterator<String> lines) {
+        List<String> others = new ArrayList<>();
+        while (lines.hasNext()) {
+            String line = lines.next();
+            if (line.startsWith(PROGRESS) || others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
+                log.accept(line);
+            } else {
+                others.add(line);
+            }
+        }
+        return others;
+    }
+
+    /** Drops the final error from the lines, since the JSON repeats it. */
+    static List<String> unreported(List<String> lines, String error) {
+        return error.isEmpty()
+                ? lines
+                : lines.stream().takeWhile(line -> !line.startsWith(OWN_MESSAGE) || !line.contains(error)).toList();
+    }
+
+    private ProcessBuilder builder(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(OWN_FLAGS);
+        Path agent = Files.createTempFile("heddle-agent-", ".jar");
+        agent.toFile().deleteOnExit();
+        command.add(AgentJar.flag(agent));
+        command.addAll(flags);
+        command.add("-cp");
+        command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
+        command.add("dev.heddle.cli.Main");
+        command.addAll(arguments);
+        return new ProcessBuilder(command).directory(folder.toFile());
+    }
+}

@@ -1,0 +1,224 @@
+package dev.heddle.maven;
+
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.junit.TestReport;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.apache.maven.artifact.Artifact;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
+
+/** The base of all goals: common parameters, and running Heddle's CLI. */
+abstract class HeddleMojo extends AbstractMojo {
+    /** The replay command, to which a file name is appended. */
+    static final String REPLAY = "mvn heddle:replay -Dheddle.schedules=";
+
+    @Parameter(defaultValue = "${project}", readonly = true, required = true)
+    private MavenProject project;
+
+    @Parameter(defaultValue = "${session}", readonly = true, required = true)
+    private MavenSession session;
+
+    @Parameter(defaultValue = "${mojoExecution}", readonly = true, required = true)
+    private MojoExecution execution;
+
+    @Parameter(defaultValue = "${plugin.artifacts}", readonly = true, required = true)
+    private List<Artifact> pluginArtifacts;
+
+    @Parameter(defaultValue = "${project.testClasspathElements}", readonly = true, required = true)
+    private List<String> testClassPath;
+
+    /** Skips the goal. */
+    @Parameter(property = "heddle.skip", defaultValue = "false")
+    private boolean skip;
+
+    /** Skips the goal, like other tests. */
+    @Parameter(property = "skipTests", defaultValue = "false")
+    private boolean skipTests;
+
+    /** Skips the goal, like other tests. */
+    @Parameter(property = "maven.test.skip", defaultValue = "false")
+    private boolean mavenTestSkip;
+
+    /** The folder of the corpus. */
+    @Parameter(property = "heddle.corpus", defaultValue = "${project.basedir}/src/test/heddle")
+    private File corpus;
+
+    /** The folder for the files of the runs. */
+    @Parameter(property = "heddle.out", defaultValue = "${project.build.directory}/heddle")
+    private File out;
+
+    /** The folder for reports: XML in Surefire's format, and a summary in Markdown. */
+    @Parameter(property = "heddle.reports", defaultValue = "${project.build.directory}/heddle-reports")
+    private File reports;
+
+    /** Flags of the separate JVM, such as <code>-Xmx2g</code>. */
+    @Parameter(property = "heddle.jvmArguments")
+    private List<String> jvmArguments;
+
+    /** The maximum CPU time of a handler (default: 10s). */
+    @Parameter(property = "heddle.hangAfter")
+    private String hangAfter;
+
+    @Override
+    public final void execute() throws MojoExecutionException, MojoFailureException {
+        GivenProperties given = GivenProperties.of(session);
+        given.requireKnown(GivenProperties.parameters(execution.getMojoDescriptor().getPluginDescriptor()));
+        Plugin configured = project.getPlugin(execution.getPlugin().getKey());
+        if (configured != null) {
+            ConfigurationElements.requireKnown(configured, execution.getMojoDescriptor().getPluginDescriptor());
+        }
+        given.configure(this, session, execution);
+        if (skip || skipTests || mavenTestSkip) {
+            getLog().info("skipped");
+            skipped();
+            return;
+        }
+        try {
+            run();
+        } catch (IOException e) {
+            throw new MojoExecutionException(e.getMessage(), e);
+        }
+    }
+
+    abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
+
+    /** Called instead of {@link #run} if the user has skipped the goal. */
+    void skipped() throws MojoFailureException {}
+
+    /** Runs a CLI command in a JVM with further flags. Returns its JSON. */
+    final ResultJson heddle(Options options, List<String> flags) throws IOException {
+        return commandLine(flags).run(complete(options.add(List.of("--json"))));
+    }
+
+    /** Runs a CLI command in the terminal. Returns its exit code. */
+    final int show(Options options) throws IOException {
+        return commandLine(List.of()).show(complete(options));
+    }
+
+    private CommandLine commandLine(List<String> ofGoal) {
+        List<Path> own = pluginArtifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
+        List<String> flags = new ArrayList<>(ofGoal);
+        flags.addAll(jvmArguments == null ? List.of() : jvmArguments);
+        if (hangAfter != null) {
+            flags.add("-Dheddle.hangAfter=" + hangAfter);
+        }
+        return new CommandLine(own, flags, base(), getLog()::info);
+    }
+
+    private List<String> complete(Options options) {
+        List<String> existing = testClassPath.stream().filter(entry -> Files.exists(Path.of(entry))).toList();
+        List<String> arguments = options.putAll("--classpath", existing).list();
+        getLog().debug("heddle " + String.join(" ", arguments));
+        return arguments;
+    }
+
+    /** Fails the goal with the given errors, if any. */
+    final void requireNoErrors(Collection<String> errors) throws MojoExecutionException {
+        if (!errors.isEmpty()) {
+            Path tests = Path.of(project.getBuild().getTestOutputDirectory());
+            String fix = Files.exists(tests) ? "" : "; " + relative(tests) + " does not exist: compile the tests first,"
+                    + " as in mvn test-compile heddle:" + execution.getGoal();
+            throw new MojoExecutionException(String.join(System.lineSeparator(), errors) + fix);
+        }
+    }
+
+    /** Fails the goal if there are violations, which were logged before. */
+    final void requireNoViolations(List<String> logged) throws MojoFailureException {
+        if (!logged.isEmpty()) {
+            throw new MojoFailureException(Quantity.of(logged.size(), "failure") + "; see above, and the reports in "
+                    + relative(reports()));
+        }
+    }
+
+    /** Returns true if the goal was named on Maven's command line rather than bound to a phase. */
+    final boolean calledDirectly() {
+        return execution.getSource() == MojoExecution.Source.CLI;
+    }
+
+    /** Returns this goal as the user has to type it: with the plugin's coordinates, unless the POM has the plugin. */
+    final String goal() {
+        boolean declared = project.getPlugin(execution.getPlugin().getKey()) != null;
+        return (declared ? "heddle" : execution.getPlugin().getKey() + ":" + execution.getVersion()) + ":"
+                + execution.getGoal();
+    }
+
+    /** Returns the number of modules in which this goal runs. */
+    final long modulesWithGoal() {
+        return modules().stream().map(module -> module.getPlugin(execution.getPlugin().getKey()))
+                .filter(plugin -> calledDirectly() || plugin != null && plugin.getExecutions().stream()
+                        .anyMatch(bound -> bound.getGoals().contains(execution.getGoal())))
+                .count();
+    }
+
+    final MavenSession session() {
+        return session;
+    }
+
+    final List<MavenProject> modules() {
+        return session.getProjects();
+    }
+
+    final MavenProject project() {
+        return project;
+    }
+
+    final Path base() {
+        return project.getBasedir().toPath();
+    }
+
+    /** Relativizes a path that is inside the project. */
+    final Path relative(Path path) {
+        Path absolute = base().resolve(path);
+        return absolute.startsWith(base()) ? base().relativize(absolute) : absolute;
+    }
+
+    final Path out() {
+        return relative(out.toPath());
+    }
+
+    final Path reports() {
+        return reports.toPath();
+    }
+
+    /** Returns the file by which goal <code>fuzz</code> tells goal <code>verify</code> to fail. */
+    @SuppressWarnings("unchecked")
+    final FailureFile failureFile() {
+        return FailureFile.in(reports(), getPluginContext());
+    }
+
+    final Path corpus() {
+        return relative(corpus.toPath());
+    }
+
+    /** Writes a report, and logs it except for errors, which the caller throws. Returns a line for each failure. */
+    final List<String> report(TestReport report) throws IOException {
+        report.write(reports());
+        List<String> failures = new ArrayList<>();
+        for (TestReport.Case c : report.cases()) {
+            String line = report.name() + ", " + c.name() + ": " + (c.message().isEmpty() ? "passed" : c.message());
+            switch (c.status()) {
+                case PASSED -> getLog().info(line);
+                case SKIPPED -> getLog().warn(line);
+                case FAILED -> {
+                    failures.add(line);
+                    getLog().error(line);
+                }
+                case ERROR -> {}
+            }
+            c.text().lines().forEach(l -> getLog().info("  " + l));
+        }
+        return failures;
+    }
+}
