@@ -127,6 +127,8 @@ public final class HostileScenarios {
     }
 
     private void nodes() {
+        scenarios.put("a process ends at once", () -> Scenario.processes(2, () -> {}));
+        scenarios.put("a process ends after its work", () -> Scenario.processes(2, () -> Thread.sleep(1000)));
         scenarios.put("a node is null", () -> Scenario.of(counter, null));
         scenarios.put("a node has a line break", () -> Scenario.of(node("a\nb", n -> new Counter())));
         scenarios.put("an actor is created too early", () -> {

@@ -50,6 +50,7 @@ final class MainThread {
     }
 
     private void run() {
+        long begunNanos = port.nowNanos();
         Object started;
         try {
             started = startApplication();
@@ -68,9 +69,10 @@ final class MainThread {
             ended = true;
         }
         boolean idle = !host.resident.isActive() && !host.process().hasThreads();
-        if (idle && port.faultFree() && scenario.identicalNodes) {
-            throw HookError.wrong("the application on " + node.name(), "has ended: it started no actor system, and no"
-                    + " thread other than daemons" + recentOutput("; "));
+        // Code that has waited for anything is a job that has done its work.
+        if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.identicalNodes) {
+            throw HookError.wrong("the application on " + node.name(), "has ended at once; start its actor system or a"
+                    + " thread that is no daemon" + recentOutput("; "));
         }
         host.hasStarted(started);
         reception.open();
