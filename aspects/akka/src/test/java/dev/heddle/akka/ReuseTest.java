@@ -25,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,8 +99,9 @@ class ReuseTest {
 
     @Test
     void faultsAndWeightsComeFromTheScenario() {
-        assertEquals(Faults.ALL.stream().filter(kind -> kind.existsOn(NetworkKind.UDP)).collect(Collectors.toSet()),
-                torture(NetworkKind.UDP).faults());
+        for (NetworkKind network : NetworkKind.values()) {
+            assertEquals(Set.copyOf(Faults.ALL), torture(network).faults());
+        }
         assertEquals(0.05, torture(NetworkKind.UDP).preferences().weights().get("skew"));
     }
 
