@@ -111,4 +111,23 @@ class PlainResultsTest {
         assertEquals(List.of(List.of("a")), runs);
         assertEquals(verdicts, plainly(Map.of(TestProgress.FIXTURE, Status.FAILED)).compared(run));
     }
+
+    @Test
+    void nothingRunsPlainlyIfAllTestsHavePassed() {
+        List<TestVerdict> verdicts = List.of(verdict("a", Kind.PASSED));
+
+        assertEquals(verdicts, plainly(Map.of()).withRejectedTestsRun(verdicts, ALL));
+        assertEquals(List.of(), runs);
+    }
+
+    @Test
+    void aTestThatHasFailedByItselfStaysFailedWhenItsSlowFixtureIsRejected() {
+        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0, 0);
+        List<TestVerdict> verdicts = Stream.of(TestProgress.FIXTURE, "a")
+                .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
+        ClassRun.Result run = new ClassRun.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
+
+        assertEquals(List.of("(fixture) rejected", "a failed"),
+                outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
+    }
 }
