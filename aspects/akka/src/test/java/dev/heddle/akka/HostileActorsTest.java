@@ -113,7 +113,7 @@ class HostileActorsTest {
             a negative clock skew                         2   the maximum clock skew must be between 0 and 1 day, was PT
             a configuration that cannot be read           2   Akka's configuration cannot be read: String: 1: expecting
             a dispatcher with threads                     0
-            a process ends at once                        2   the application on n1 has ended at once; start its actor s
+            a process ends at once                        2   the application on n2 has ended at once; start its actor s
             a process ends after its work                 0
             a node is null                                2   a node of the scenario is null; create it before Scenario.
             a node has a line break                       2   invalid node name 'a b'; use letters, digits, '.', '_' and
