@@ -472,6 +472,10 @@
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
             <version>0.8.16</version>
+            <configuration>
+              <!-- The weaver is a nested jar there. -->
+              <excludes><exclude>META-INF/**</exclude></excludes>
+            </configuration>
             <executions>
               <execution>
                 <goals><goal>prepare-agent</goal></goals>
