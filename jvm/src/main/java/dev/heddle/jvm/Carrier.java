@@ -64,6 +64,17 @@ public final class Carrier {
         return running != null ? running.process : jvm.observed;
     }
 
+    /**
+     * Returns the process whose files the running code uses, or null if it uses the real files, as the scenario's own
+     * functions do. An initializer that a node runs for all processes gets the files of the background process.
+     */
+    public SimulatedProcess fileOwner() {
+        if (initializers > 0) {
+            return beforeInitializers == null ? null : jvm.background();
+        }
+        return running != null || initialization != null && process().node() != null ? process() : null;
+    }
+
     /** Records that the running code has read something that differs between processes. */
     public void dependsOnProcess() {
         if (initialization != null) {

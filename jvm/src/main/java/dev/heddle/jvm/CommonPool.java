@@ -10,7 +10,7 @@ import java.util.concurrent.ForkJoinWorkerThread;
  * a {@link Pool}. Only tasks that fork and join need the real threads of the superclass.
  */
 final class CommonPool extends ForkJoinPool {
-    static final int PARALLELISM = SimulatedJvm.PROCESSORS - 1;
+    static final int PARALLELISM = SimulatedMachine.PROCESSORS - 1;
     private static final String NAME = "ForkJoinPool.commonPool-worker";
 
     private final SimulatedProcess process;

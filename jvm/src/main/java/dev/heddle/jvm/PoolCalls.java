@@ -18,7 +18,7 @@ public final class PoolCalls {
 
     @Intercept.Call("java.lang.Runtime.availableProcessors")
     public static int availableProcessors(Runtime runtime) {
-        return Carrier.current() == null ? runtime.availableProcessors() : SimulatedJvm.PROCESSORS;
+        return Carrier.current() == null ? runtime.availableProcessors() : SimulatedMachine.PROCESSORS;
     }
 
     @Intercept.Read({"java.util.concurrent.ForkJoinPool.common", "java.util.concurrent.CompletableFuture.ASYNC_POOL",

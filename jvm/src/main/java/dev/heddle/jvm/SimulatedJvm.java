@@ -24,9 +24,6 @@ import java.util.function.Supplier;
 
 /** The processes and threads of one world. Only one of their threads runs at any time. */
 public final class SimulatedJvm {
-    /** The number of processors that each process sees, on every machine. */
-    public static final int PROCESSORS = 4;
-
     final World world;
     final Port port;
     final ClassLoader loader;
@@ -45,6 +42,9 @@ public final class SimulatedJvm {
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess[] latest;
     private final SimulatedProcess background;
+
+    /** The machines of the nodes, followed by that of the background process. */
+    private final List<SimulatedMachine> machines = new ArrayList<>();
     private final TcpNetwork tcp;
     private final Deque<Runnable> backlog = new ArrayDeque<>();
 
@@ -60,6 +60,8 @@ public final class SimulatedJvm {
         this.loader = loader;
         port = world.port();
         latest = new SimulatedProcess[world.size()];
+        world.nodes().forEach(node -> machines.add(new SimulatedMachine(this, node)));
+        machines.add(new SimulatedMachine(this, null));
         tcp = new TcpNetwork(port, world.nodes());
         accesses = new SharedAccesses(world.preemptions());
         background = new SimulatedProcess(this, null, statics);
@@ -130,6 +132,11 @@ public final class SimulatedJvm {
 
     public Port port() {
         return port;
+    }
+
+    /** Returns the machine of a node, or that of the background process for null. */
+    SimulatedMachine machine(Node node) {
+        return machines.get(node == null ? machines.size() - 1 : node.index());
     }
 
     public TcpNetwork tcp() {
@@ -270,6 +277,7 @@ public final class SimulatedJvm {
             }
         }
         processes.removeIf(process -> process.node() == node);
+        machine(node).crashed();
     }
 
     /**
@@ -294,6 +302,8 @@ public final class SimulatedJvm {
     public void reset(StaticState statics) {
         backlog.clear();
         tcp.reset();
+        background.releaseResources();
+        machines.forEach(SimulatedMachine::reset);
         // An execution that lists all its deviations can be repeated without knowing the executions before it.
         accesses.reset(world.deviations().areEnabled());
         background.statics = statics;

@@ -1,10 +1,10 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.random.Mix64;
-import dev.heddle.jvm.files.NodeFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,11 +30,8 @@ public final class SimulatedProcess {
     final SimulatedJvm jvm;
     /** The threads that the application has started. */
     final List<SimulatedThread> started = new ArrayList<>();
-    /** The channels through which the process has locked files. */
-    private final List<Closeable> lockedFiles = new ArrayList<>();
+    private final List<Resource> resources = new ArrayList<>();
     StaticState statics;
-    /** Null unless the process {@linkplain #runsOnOwnMachine has its own machine}. */
-    private NodeFiles files;
     /** The environment variables, or null if they are those of Heddle's own process. */
     private Map<String, String> environment;
     Thread.UncaughtExceptionHandler defaultHandler;
@@ -55,6 +52,11 @@ public final class SimulatedProcess {
     public interface ExitHandler {
         /** @param orderly true for {@link System#exit}, false for {@link Runtime#halt}, which runs no shutdown hooks */
         void exits(int status, boolean orderly);
+    }
+
+    /** Something that the operating system takes back when a process ends, such as its open files. */
+    public interface Resource {
+        void release();
     }
 
     SimulatedProcess(SimulatedJvm jvm, Node node, StaticState statics) {
@@ -100,28 +102,26 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Gives the process its own files, host name and environment.
+     * Gives the process its own host name and environment.
      *
      * @param variables the environment variables that are added to those of Heddle's own process
      */
-    public void runsOnOwnMachine(NodeFiles own, Map<String, String> variables) {
-        files = own;
+    public void runsAlone(Map<String, String> variables) {
         Map<String, String> all = new TreeMap<>(SimulatedJvm.<Map<String, String>>outside(System::getenv));
         all.put("HOSTNAME", node.name());
         all.putAll(variables);
         environment = Collections.unmodifiableMap(all);
     }
 
-    public boolean hasOwnMachine() {
-        return files != null;
+    public SimulatedMachine machine() {
+        return jvm.machine(node);
     }
 
-    /** Returns the files, or null if the process has no machine of its own. */
-    public NodeFiles files() {
-        return files;
+    public ShutdownHooks shutdownHooks() {
+        return singleton(ShutdownHooks.class, ShutdownHooks::new);
     }
 
-    /** Returns the environment variables, or null if the process has no machine of its own. */
+    /** Returns the environment variables, or null unless the process {@link #runsAlone}. */
     public Map<String, String> environment() {
         return environment;
     }
@@ -130,9 +130,13 @@ public final class SimulatedProcess {
         return statics;
     }
 
-    /** Closes a channel with locks when the process ends. */
-    public void closeAtEnd(Closeable lockedFile) {
-        lockedFiles.add(lockedFile);
+    /** Returns the process's only resource of a class. Creates it on first use, and releases it at the end. */
+    public <T extends Resource> T resource(Class<T> type, Supplier<T> factory) {
+        return singleton(type, () -> {
+            T created = factory.get();
+            resources.add(created);
+            return created;
+        });
     }
 
     /** Passes a request to end the JVM to the {@linkplain #onExit handler}. Returns false if there is none. */
@@ -145,13 +149,13 @@ public final class SimulatedProcess {
 
     /** Returns true if other processes may still appear. A test has none, and goes on after a refusal. */
     public boolean hasPeers() {
-        return hasOwnMachine() && onRefusal == null;
+        return environment != null && onRefusal == null;
     }
 
     /**
      * Called when the running code has tried to reach a peer that the simulation does not have, such as a real
-     * database. A node that is still starting may turn out to be that peer, so a process on its own machine is refused
-     * only after some time, and only if no fault has happened.
+     * database. A node that is still starting may turn out to be that peer, so a process that {@link #runsAlone} is
+     * refused only after some time, and only if no fault has happened.
      *
      * @param action the attempt, such as "connected to db:5432"
      * @param appeared returns true if the peer exists by now
@@ -243,18 +247,13 @@ public final class SimulatedProcess {
 
     /** Returns the process's only object for a key, and creates it on first use. */
     @SuppressWarnings("unchecked")
-    <T> T singleton(Object key, Supplier<T> factory) {
+    public <T> T singleton(Object key, Supplier<T> factory) {
         T known = (T) singletons.get(key);
         if (known == null) {
             known = factory.get();
             singletons.put(key, known);
         }
         return known;
-    }
-
-    /** Returns the wall clock time, in nanoseconds since 1970-01-01T00:00:00Z. */
-    public long wallNanos() {
-        return node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos());
     }
 
     /** Returns 64 random bits that are the same in every execution. They leave the node's generator as it is. */
@@ -268,13 +267,12 @@ public final class SimulatedProcess {
             thread.forget();
         }
         started.clear();
-        for (Closeable file : lockedFiles) {
-            try {
-                file.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot release the lock on a file of " + node, e);
-            }
-        }
-        lockedFiles.clear();
+        releaseResources();
+    }
+
+    void releaseResources() {
+        resources.forEach(Resource::release);
+        resources.forEach(resource -> singletons.remove(resource.getClass()));
+        resources.clear();
     }
 }

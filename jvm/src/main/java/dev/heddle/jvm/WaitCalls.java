@@ -25,7 +25,7 @@ public final class WaitCalls {
             return;
         }
         long nanos = absolute
-                ? TimeUnit.MILLISECONDS.toNanos(time) - thread.process.wallNanos()
+                ? TimeUnit.MILLISECONDS.toNanos(time) - thread.process.machine().wallNanos()
                 : time == 0 ? SimulatedThread.FOREVER : time;
         thread.blocker = LockSupport.getBlocker(thread.carrier.thread);
         if (isHeldOutside(thread)) {

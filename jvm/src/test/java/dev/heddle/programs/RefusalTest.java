@@ -77,12 +77,6 @@ class RefusalTest {
     }
 
     @Test
-    void watchingFiles() {
-        assertRefused("watched files, which Heddle does not simulate",
-                () -> FileSystems.getDefault().newWatchService());
-    }
-
-    @Test
     void theEndOfTheJvm() {
         assertRefused("tried to end the JVM", () -> System.exit(1));
         assertRefused("tried to end the JVM", () -> Runtime.getRuntime().halt(1));

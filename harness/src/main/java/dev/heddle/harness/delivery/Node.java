@@ -14,7 +14,9 @@ public final class Node {
     private boolean up;
     private boolean reserved;
     private Object handle;
-    private long tearing;
+    private long crashSeed;
+    private boolean lostPower;
+    private boolean usesTcp;
     /** The time until which the node handles nothing. */
     long pausedUntilNanos;
     boolean wasPaused;
@@ -81,6 +83,31 @@ public final class Node {
         return disk;
     }
 
+    /** Records that the node has a TCP connection to another node. */
+    public void usesTcp() {
+        usesTcp = true;
+    }
+
+    /** Returns true if a loss of power would differ from a killed process, because of files or connections. */
+    public boolean dependsOnPower() {
+        return usesTcp || disk.hasFiles();
+    }
+
+    /** Makes the crash that is about to happen a loss of power. */
+    public void losePower() {
+        lostPower = true;
+    }
+
+    /** Returns true from a loss of power to the next start. */
+    public boolean hasLostPower() {
+        return lostPower;
+    }
+
+    /** Returns a seed that decides what the crash of this incarnation loses. */
+    public long crashSeed() {
+        return crashSeed;
+    }
+
     /** Returns the random numbers of the current incarnation. */
     public NodeRandom random() {
         return random;
@@ -139,6 +166,8 @@ public final class Node {
     void wipe(Endpoint fresh, long seed) {
         endpoint = fresh;
         incarnation = 0;
+        lostPower = false;
+        usesTcp = false;
         up = false;
         reserved = false;
         handle = null;
@@ -157,19 +186,20 @@ public final class Node {
         up = true;
         reserved = false;
         incarnation++;
+        lostPower = false;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
         wasPaused = false;
         wasDelayed = false;
         // Counter 0 is free, because the node's random numbers start at 1.
-        tearing = NodeRandom.draw(seed, index, incarnation, 0);
+        crashSeed = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();
         random.reset(seed, index, incarnation);
     }
 
     void down() {
         up = false;
-        disk.crash(tearing);
+        disk.crash(crashSeed);
     }
 
     /** Runs code as if the node were down, so that it has no effect on others. */

@@ -9,7 +9,10 @@ public enum DiskError {
     /** The next write or sync fails, without any effect. */
     WRITE,
     /** At the next crash a part of the unsynced tail survives, and its last record is torn. */
-    TORN;
+    TORN,
+
+    /** No file can be created or grow until the node's next crash. */
+    FULL;
 
     /** Returns the name in schedules. */
     public String id() {

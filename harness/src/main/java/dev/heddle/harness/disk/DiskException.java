@@ -11,12 +11,20 @@ import java.io.UncheckedIOException;
 public final class DiskException extends UncheckedIOException {
     private static final long serialVersionUID = 1;
 
+    /** The words by which an injected error is recognized. The JDK passes on nothing but the text of some errors. */
+    public static final String INJECTED = "(injected by Heddle)";
+
     DiskException(String message) {
         super(message, new Cause(message));
     }
 
+    /** Returns true if an exception is an injected disk error, or repeats the text of one. */
+    public static boolean isInjected(Throwable thrown) {
+        return thrown instanceof Cause || String.valueOf(thrown.getMessage()).contains(INJECTED);
+    }
+
     /** The cause of a disk error, which callers of an {@link UncheckedIOException} often throw in its place. */
-    public static final class Cause extends IOException {
+    private static final class Cause extends IOException {
         private static final long serialVersionUID = 1;
 
         private Cause(String message) {

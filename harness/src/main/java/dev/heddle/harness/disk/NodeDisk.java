@@ -20,6 +20,8 @@ public final class NodeDisk {
     private int synced;
     private boolean mounted;
     private boolean used;
+    private boolean faulty;
+    private boolean hasFiles;
     private Operation lethal;
     private int operationsLeft;
     private Runnable loss;
@@ -82,13 +84,29 @@ public final class NodeDisk {
     }
 
     private void fail(DiskError error, String what) {
-        used = true;
-        if (!due.isEmpty() && due.remove(error)) {
+        if (fails(error)) {
             throw new DiskException(what);
         }
     }
 
-    private void done(Operation operation) {
+    /** Called before an operation. Returns true if it fails because this error has been injected. */
+    public boolean fails(DiskError error) {
+        used = true;
+        return !due.isEmpty() && due.remove(error);
+    }
+
+    /** Records that the node changes files. Unlike records, unforced files are lost only with the power. */
+    public void changesFiles() {
+        hasFiles = true;
+    }
+
+    /** Returns true if the node has changed files in this execution. */
+    public boolean hasFiles() {
+        return hasFiles;
+    }
+
+    /** Called after an operation. Throws a {@link PowerLoss} if the node crashes at this point. */
+    public void done(Operation operation) {
         if (lethal == operation && --operationsLeft == 0) {
             lethal = null;
             loss.run();
@@ -105,6 +123,12 @@ public final class NodeDisk {
     /** Injects an error that happens once. */
     public void fault(DiskError error) {
         due.add(error);
+        faulty = true;
+    }
+
+    /** Returns true if an error has been injected in this execution. */
+    public boolean isFaulty() {
+        return faulty;
     }
 
     /** Removes all injected errors that have not happened yet. */
@@ -146,6 +170,7 @@ public final class NodeDisk {
      */
     public void crash(long draw) {
         mounted = false;
+        due.remove(DiskError.FULL);
         int tail = journal.size() - synced;
         if (due.remove(DiskError.TORN) && tail > 0) {
             keep(synced + 1 + (int) Long.remainderUnsigned(draw, tail));
@@ -160,6 +185,8 @@ public final class NodeDisk {
     public void wipe() {
         mounted = false;
         used = false;
+        faulty = false;
+        hasFiles = false;
         journal.clear();
         due.clear();
         lethal = null;

@@ -5,14 +5,23 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Crash of a node, which loses its volatile state and unsynced records. */
-public record Crash(String node) implements NodeAction {
-    private static final Move MOVE = new Move.WhileBusy("crash", 0.0005, 0.025) {
+/**
+ * Crash of a node, which loses its volatile state and unsynced records.
+ *
+ * @param losesPower false if the process is killed, so that its files stay and its connections are reset; true if the
+ *     machine loses power, so that unforced changes of files may be lost and the connections fall silent
+ */
+public record Crash(String node, boolean losesPower) implements NodeAction {
+    /** The end of the line of a crash that is a loss of power. */
+    static final String POWER_LOSS = " with power loss";
+
+    private static final Move KILL = new Move.WhileBusy("crash", 0.0005, 0.025) {
         @Override
         public List<Event> insertions(List<String> nodes) {
             return nodes.stream().<Event>map(Crash::new).toList();
@@ -28,22 +37,56 @@ public record Crash(String node) implements NodeAction {
             return new Crash(world.nodeThatIs(true, i).name());
         }
     };
+
+    private static final Move LOSE_POWER = new Move.WhileBusy("power-loss", 0.0005, 0.025) {
+        @Override
+        public int count(World world) {
+            int count = 0;
+            for (int i = 0; i < world.size(); i++) {
+                count += canLosePower(world.nodes().get(i)) ? 1 : 0;
+            }
+            return count;
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            return new Crash(world.nodes().stream().filter(Crash::canLosePower).toList().get(i).name(), true);
+        }
+    };
+
     public static final FaultKind KIND = new FaultKind(
             "crash",
-            List.of(new Verb(
-                    "crash n1",
-                    (form, rest) -> rest.indexOf(' ') < 0 ? new Crash(form.name(rest)) : CrashPoint.read(rest)),
-                    Recover.VERB),
-            List.of(MOVE, CrashPoint.MOVE, Recover.MOVE));
+            List.of(new Verb("crash n1", Crash::read), Recover.VERB),
+            List.of(KILL, LOSE_POWER, CrashPoint.KILL, CrashPoint.LOSE_POWER, Recover.MOVE));
+
+    /** Creates a crash that kills the node's process. */
+    public Crash(String node) {
+        this(node, false);
+    }
+
+    private static boolean canLosePower(Node node) {
+        return node.up() && node.dependsOnPower();
+    }
+
+    private static Event read(Form form, String line) {
+        boolean losesPower = line.endsWith(POWER_LOSS);
+        String rest = losesPower ? line.substring(0, line.length() - POWER_LOSS.length()) : line;
+        return rest.indexOf(' ') < 0 ? new Crash(form.name(rest), losesPower) : CrashPoint.read(rest, losesPower);
+    }
 
     @Override
     public String line() {
-        return "crash " + node;
+        return "crash " + node + (losesPower ? POWER_LOSS : "");
     }
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return node + " crashes";
+        return node + (losesPower ? " loses power" : " crashes");
+    }
+
+    @Override
+    public List<Event> milderForms() {
+        return losesPower ? List.of(new Crash(node)) : List.of();
     }
 
     @Override
@@ -58,6 +101,9 @@ public record Crash(String node) implements NodeAction {
 
     @Override
     public void applyTo(World world, Node own) {
+        if (losesPower) {
+            own.losePower();
+        }
         world.operator().crash(own);
     }
 }

@@ -17,13 +17,13 @@ public final class Outage {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new Crash(world.nodeThatIs(true, i).name());
+            return crashOf(world.nodeThatIs(true, i));
         }
 
         @Override
         public List<Action> atOnce(World world, Action first, Rng rng) {
             List<Action> others = new ArrayList<>();
-            world.nodes().stream().filter(Node::up).map(node -> new Crash(node.name())).forEach(others::add);
+            world.nodes().stream().filter(Node::up).map(Outage::crashOf).forEach(others::add);
             others.remove(first);
             for (int spared = rng.nextInt(others.size()); spared > 0; spared--) {
                 others.remove(rng.nextInt(others.size()));
@@ -35,4 +35,8 @@ public final class Outage {
             new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh();
 
     private Outage() {}
+
+    private static Crash crashOf(Node node) {
+        return new Crash(node.name(), node.dependsOnPower());
+    }
 }

@@ -10,9 +10,10 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
-/** Injects a disk error that happens once, at the node's next read, write or crash. */
+/** Injects a disk error that happens at the node's next read, write or crash, or fills its disk. */
 record StorageError(String node, DiskError error) implements NodeAction {
-    private static final DiskError[] ERRORS = DiskError.values();
+    /** The errors that any disk can have. A disk with files can also be full. */
+    private static final DiskError[] ERRORS = {DiskError.READ, DiskError.WRITE, DiskError.TORN};
     private static final Move MOVE = new Move.WhileBusy("storage", 0.001, 0.05) {
         @Override
         public int count(World world) {
@@ -21,7 +22,11 @@ record StorageError(String node, DiskError error) implements NodeAction {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            StorageError one = new StorageError(world.name(i / ERRORS.length), ERRORS[i % ERRORS.length]);
+            Node node = world.nodes().get(i / ERRORS.length);
+            DiskError error = ERRORS[i % ERRORS.length];
+            // Files need no error to be torn, because each loss of power may tear them.
+            boolean fills = error == DiskError.TORN && node.disk().hasFiles();
+            StorageError one = new StorageError(node.name(), fills ? DiskError.FULL : error);
             return one.possible(world) ? one : null;
         }
     };
@@ -31,7 +36,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
 
     private static Event read(Form form, String rest) {
         int space = rest.indexOf(' ');
-        for (DiskError error : ERRORS) {
+        for (DiskError error : DiskError.values()) {
             if (space > 0 && rest.substring(space + 1).equals(error.id())) {
                 return new StorageError(form.name(rest.substring(0, space)), error);
             }
@@ -49,6 +54,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
         return switch (error) {
             case READ -> "the next read from the disk of " + node + " will fail";
             case WRITE -> "the next write or sync of the disk of " + node + " will fail";
+            case FULL -> "the disk of " + node + " is full until its next crash";
             case TORN -> "the next crash of " + node
                     + " will keep some unsynced records, the last one half-written";
         };

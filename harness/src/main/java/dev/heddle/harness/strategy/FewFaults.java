@@ -163,7 +163,9 @@ public final class FewFaults {
                 : new Intervention(at - World.EPOCH_NANOS, atOnce.remove());
     }
 
-    private List<ExternalAction> begin(Move move, World world) {
+    /** Begins a fault. If a special form of it is not possible, such as a loss of power, begins its plain form. */
+    private List<ExternalAction> begin(Move planned, World world) {
+        Move move = planned.count(world) > 0 ? planned : beginnings(Faults.ofMove(planned.name()).orElseThrow()).get(0);
         int count = move.count(world);
         if (count == 0) {
             return List.of();

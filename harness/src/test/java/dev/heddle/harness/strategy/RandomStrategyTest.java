@@ -190,7 +190,7 @@ class RandomStrategyTest {
         assertEquals(
                 List.of(
                         "deliver", "timer", "task", "next", "hold", "command",
-                        "crash", "crash-point", "recover", "cut",
+                        "crash", "power-loss", "crash-point", "power-loss-point", "recover", "cut",
                         "split",
                         "heal", "sever", "reset", "drop", "duplicate", "exception", "storage", "skew", "corrupt",
                         "service", "fail-call", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),

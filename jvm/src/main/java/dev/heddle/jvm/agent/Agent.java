@@ -11,9 +11,18 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
 import dev.heddle.jvm.WaitCalls;
+import dev.heddle.jvm.files.MappedMemory;
+import dev.heddle.jvm.files.NativeBytes;
+import dev.heddle.jvm.io.ArchiveCalls;
+import dev.heddle.jvm.io.AttributeCalls;
+import dev.heddle.jvm.io.ChannelCalls;
+import dev.heddle.jvm.io.Descriptors;
+import dev.heddle.jvm.io.FileCalls;
+import dev.heddle.jvm.io.PathCalls;
+import dev.heddle.jvm.io.StreamCalls;
+import dev.heddle.jvm.io.WatchCalls;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.jvm.machine.CollectorCalls;
-import dev.heddle.jvm.machine.FileCalls;
 import dev.heddle.jvm.machine.GeneratedClasses;
 import dev.heddle.jvm.machine.LoadingCalls;
 import dev.heddle.jvm.machine.OutsideCalls;
@@ -23,22 +32,28 @@ import dev.heddle.jvm.machine.SocketCalls;
 import dev.heddle.jvm.machine.StaticCalls;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.JdkRewriter;
+import java.io.FileDescriptor;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
 
 /**
  * The agent that rewrites the JDK's classes, once for each JVM. The JVM calls this class if Heddle's jar is its agent.
  */
 public final class Agent {
+    /** The handlers for files. Each thread calls them when it loads a class. */
+    private static final List<Class<?>> FILES = List.of(ArchiveCalls.class, AttributeCalls.class, ChannelCalls.class,
+            FileCalls.class, PathCalls.class, StreamCalls.class, WatchCalls.class);
+
     /** All methods that rewritten code calls. */
-    public static final Handlers HANDLERS = new Handlers(Instructions.class, List.of(
-            ClockCalls.class, CollectorCalls.class, FileCalls.class, GeneratedClasses.class, IdentityHashes.class,
+    public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
+            ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class,
             LoadingCalls.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class, SettingCalls.class,
-            SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class));
+            SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
 
@@ -83,7 +98,7 @@ public final class Agent {
         }
         Set<Module> heddle = Set.of(Agent.class.getModule());
         jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
-                Map.of("java.lang", heddle), Set.of(), Map.of());
+                Map.of("java.lang", heddle, "sun.nio.ch", heddle, "sun.nio.fs", heddle), Set.of(), Map.of());
         findFields();
         loadWhatClassLoadingCalls();
         JdkRewriter.install(jvm, HANDLERS);
@@ -115,7 +130,8 @@ public final class Agent {
     private static void findFields() {
         try {
             SimulatedJvm.findFields();
-            initialize(RandomCalls.class);
+            initialize(RandomCalls.class, Descriptors.class, MappedMemory.class, NativeBytes.class);
+            FILES.forEach(Agent::initialize);
         } catch (ExceptionInInitializerError e) {
             throw e.getCause() instanceof IllegalStateException missing ? missing : new IllegalStateException(e);
         }
@@ -133,7 +149,8 @@ public final class Agent {
         LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
-        FileCalls.hasOwnFiles();
+        Descriptors.usesFiles();
+        StreamCalls.isSimulated(FileDescriptor.in);
         SettingCalls.hasLocale();
         initialize(SpecialCase.class, SimulatedThread.class, SimulatedJvm.class);
     }

@@ -49,7 +49,7 @@ public final class ClockCalls {
 
     private static long wallNanos(Carrier carrier) {
         carrier.dependsOnProcess();
-        return carrier.process().wallNanos();
+        return carrier.process().machine().wallNanos();
     }
 
     private static void poll() {

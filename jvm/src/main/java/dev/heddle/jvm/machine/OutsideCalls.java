@@ -4,6 +4,7 @@ import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.ShutdownHooks;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
@@ -18,13 +19,6 @@ public final class OutsideCalls {
     private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
 
     private OutsideCalls() {}
-
-    @Intercept.BeforeBody("sun.nio.fs.AbstractWatchService.<init>")
-    public static void beforeWatchService() {
-        if (Instructions.isSimulated()) {
-            throw Carrier.refusal("watched files, which Heddle does not simulate", "switch off the reloading of files");
-        }
-    }
 
     /**
      * Returns a standard input that nodes cannot read. The stream checks its caller on each read, because the
@@ -116,10 +110,23 @@ public final class OutsideCalls {
         }
     }
 
-    /** Ignores the hook. A crash runs no shutdown hooks, and Heddle's own process must not run them either. */
     @Intercept.Body("java.lang.Runtime.addShutdownHook")
-    public static void addShutdownHook() {
-        // There is nothing to record.
+    public static void addShutdownHook(Runtime runtime, Thread hook) {
+        hooks().add(hook);
+    }
+
+    @Intercept.Body("java.lang.Runtime.removeShutdownHook")
+    public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
+        return hooks().remove(hook);
+    }
+
+    /** Returns the hooks of the calling process. Those of code that belongs to no process never run. */
+    private static ShutdownHooks hooks() {
+        Carrier carrier = Carrier.current();
+        carrier.dependsOnProcess();
+        return carrier.runsSharedInitializer() || carrier.process().node() == null
+                ? new ShutdownHooks()
+                : carrier.process().shutdownHooks();
     }
 
     @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy?",

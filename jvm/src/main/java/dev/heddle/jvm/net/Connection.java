@@ -28,10 +28,16 @@ public final class Connection {
     /** The node of the other end, or null if that end is external or does not exist. */
     final Node peerNode;
 
+    final Retransmission retransmission;
+
+    /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
+    Supplier<Retransmission.Plan> keepAlive = () -> null;
+
     private final Port port;
     private final Node node;
     private final Deque<ByteBuffer> received = new ArrayDeque<>();
     private Connection peer;
+    private Supplier<Listener> listeners;
     private Runnable onChange = () -> {};
     /** The number of bytes that the peer has written and this end has not read. */
     private int unread;
@@ -51,6 +57,10 @@ public final class Connection {
         this.peerNode = peerNode;
         local = addresses.local();
         remote = addresses.remote();
+        retransmission = new Retransmission(this, port);
+        if (node != null && peerNode != null && peerNode != node) {
+            node.usesTcp();
+        }
     }
 
     /** Sets the code that runs after bytes have arrived or the state has changed. */
@@ -76,7 +86,8 @@ public final class Connection {
     }
 
     /** Asks the other node to accept the connection. The listener is looked up when the request arrives. */
-    void connect(Supplier<Listener> listeners) {
+    void connect(Supplier<Listener> lookup) {
+        listeners = lookup;
         send(Segment.Kind.CONNECT, NO_DATA, () -> {
             Listener listener = listeners.get();
             peer = new Connection(port, peerNode, node, new Addresses(remote, local));
@@ -94,7 +105,7 @@ public final class Connection {
     private void send(Segment.Kind kind, byte[] data, Runnable arrives) {
         if (isExternal() || peerNode == null || peerNode == node) {
             arrives.run();
-        } else {
+        } else if (!Segment.isOff(node)) {
             port.send(new Segment(this, kind, data, arrives));
         }
     }
@@ -240,6 +251,29 @@ public final class Connection {
             if (peerNode != null || peer != null) {
                 send(Segment.Kind.RESET, NO_DATA, this::resetPeer);
             }
+        }
+    }
+
+    /** Ends this end without a word, as a loss of power does. It answers later segments with a reset. */
+    void vanish() {
+        if (peerNode == null || peerNode == node) {
+            abort();
+        } else {
+            onChange = () -> {};
+            closed = true;
+            if (peer != null && !peer.isOver()) {
+                // A sender whose bytes have filled the window keeps asking for room.
+                peer.retransmission.begin(unread >= WINDOW_BYTES ? Retransmission.DATA : peer.keepAlive.get());
+            }
+        }
+    }
+
+    /** Sends a segment to a machine that has lost power, which resets the connection once the machine is back. */
+    void probe() {
+        if (peer == null) {
+            connect(listeners);
+        } else {
+            send(Segment.Kind.DATA, NO_DATA, () -> peer.receive(NO_DATA));
         }
     }
 

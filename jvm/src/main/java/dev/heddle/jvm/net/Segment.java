@@ -1,6 +1,7 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -34,6 +35,11 @@ final class Segment extends Message {
         httpLine = !line.lookingAt() ? null : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
     }
 
+    /** Returns true if a node has no power, so that it neither sends nor answers. */
+    static boolean isOff(Node node) {
+        return node.hasLostPower() && !node.up();
+    }
+
     @Override
     protected void perform() {
         arrives.run();
@@ -57,7 +63,9 @@ final class Segment extends Message {
 
     @Override
     protected void lost() {
-        if (kind != Kind.RESET) {
+        if (kind != Kind.RESET && isOff(sender.peerNode)) {
+            sender.retransmission.begin(kind == Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
+        } else if (kind != Kind.RESET) {
             sender.abort();
         }
     }

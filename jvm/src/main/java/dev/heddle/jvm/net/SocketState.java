@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import jdk.net.ExtendedSocketOptions;
 
 /** The state of a socket, which is a listener or a connection. Sockets and channels both use this class. */
 final class SocketState {
@@ -22,7 +23,8 @@ final class SocketState {
             StandardSocketOptions.SO_SNDBUF, 65_536, StandardSocketOptions.SO_RCVBUF, 65_536,
             StandardSocketOptions.SO_LINGER, -1, StandardSocketOptions.IP_TOS, 0,
             StandardSocketOptions.SO_KEEPALIVE, false, StandardSocketOptions.SO_REUSEADDR, false,
-            StandardSocketOptions.TCP_NODELAY, false));
+            StandardSocketOptions.TCP_NODELAY, false, ExtendedSocketOptions.TCP_KEEPIDLE, 7_200,
+            ExtendedSocketOptions.TCP_KEEPINTERVAL, 75, ExtendedSocketOptions.TCP_KEEPCOUNT, 9));
     /** Null unless the socket has begun to connect, or was accepted. */
     Connection connection;
 
@@ -83,6 +85,16 @@ final class SocketState {
     private void attach(Connection own) {
         connection = own;
         own.onChange(this::changed);
+        own.keepAlive = this::keepAlive;
+    }
+
+    private Retransmission.Plan keepAlive() {
+        int idle = (int) options.get(ExtendedSocketOptions.TCP_KEEPIDLE);
+        int interval = (int) options.get(ExtendedSocketOptions.TCP_KEEPINTERVAL);
+        int count = (int) options.get(ExtendedSocketOptions.TCP_KEEPCOUNT);
+        return options.get(StandardSocketOptions.SO_KEEPALIVE).equals(true)
+                ? new Retransmission.Plan(idle, interval, idle + (long) interval * count)
+                : null;
     }
 
     void connect(InetSocketAddress address) {

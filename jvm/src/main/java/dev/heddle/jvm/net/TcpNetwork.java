@@ -58,11 +58,11 @@ public final class TcpNetwork {
         freePorts = 0;
     }
 
-    /** Frees the ports of a node that has crashed, and resets its connections. */
+    /** Frees the ports of a node that has crashed, and resets its connections unless it has lost power. */
     public void crashed(Node node) {
         listeners.removeIf(listener -> listener.node() == node);
         List.copyOf(connections).stream().filter(open -> open.node() == node && !open.isOver())
-                .forEach(Connection::abort);
+                .forEach(node.hasLostPower() ? Connection::vanish : Connection::abort);
     }
 
     // ---- names ----

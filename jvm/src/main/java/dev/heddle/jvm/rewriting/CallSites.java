@@ -67,9 +67,8 @@ final class CallSites implements Opcodes {
         Interception before = find(Interception.Kind.BEFORE_CALL, call.owner, call.name, values);
         if (before != null) {
             int copies = before.handler().getParameterCount();
-            InsnList handle = Code.of(calls.apply(before.handler()));
             method.instructions.insertBefore(
-                    call, copies == 0 ? handle : Code.withCopies(method, values, copies, handle));
+                    call, Code.withCopies(method, values, copies, Code.of(calls.apply(before.handler()))));
         }
         Interception instead = find(Interception.Kind.CALL, call.owner, call.name, values);
         // In the JDK, one overload of a method may call another. That call is kept, because a handler that makes the
@@ -84,6 +83,19 @@ final class CallSites implements Opcodes {
         List<Type> values = Code.values(method.getOwner(), method.getDesc(), method.getTag() == H_INVOKESTATIC);
         return find(Interception.Kind.CALL, method.getOwner(), method.getName(), values) != null
                 || find(Interception.Kind.BEFORE_CALL, method.getOwner(), method.getName(), values) != null;
+    }
+
+    /** Returns the interception of a native method of the JDK, or null. */
+    Interception findNative(String owner, String name, String descriptor, boolean isStatic) {
+        for (Interception one : handlers.named(name)) {
+            if (one.kind() == Interception.Kind.NATIVE && one.owner().equals(owner)
+                    && one.returns(Type.getReturnType(descriptor))
+                    && one.accepts(Code.values(owner, descriptor, isStatic))) {
+                recordMatch(one);
+                return one;
+            }
+        }
+        return null;
     }
 
     /** Passes the value of a static field through its handler, if it has one. */

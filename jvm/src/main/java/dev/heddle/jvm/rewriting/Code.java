@@ -102,7 +102,9 @@ final class Code implements Opcodes {
      */
     static InsnList withCopies(MethodNode method, List<Type> values, int copies, InsnList use) {
         InsnList list = new InsnList();
-        if (values.size() == 1 && values.get(0).getSize() == 1) {
+        if (copies == 0) {
+            return use;
+        } else if (values.size() == 1 && values.get(0).getSize() == 1) {
             list.add(new InsnNode(DUP));
             list.add(use);
             return list;

@@ -78,7 +78,9 @@ public final class Forwarding implements Opcodes {
 
     /** Returns the instruction by which the JDK calls a handler. */
     static MethodInsnNode callThroughBridge(Method handler) {
-        return new MethodInsnNode(INVOKESTATIC, BRIDGE, handler.getName(), Type.getMethodDescriptor(handler));
+        return new MethodInsnNode(INVOKESTATIC, BRIDGE,
+                handler.getDeclaringClass().getSimpleName() + "$" + handler.getName(),
+                Type.getMethodDescriptor(handler));
     }
 
     private static ClassNode newClass(String name, String superName) {

@@ -36,7 +36,10 @@ public final class Intercept {
         Callers by() default Callers.ALL;
     }
 
-    /** Replaces the body of a method. The intercepting method may leave out the last parameters. */
+    /**
+     * Replaces the body of a method. The intercepting method may leave out the last parameters. A native method is
+     * replaced on every thread, because its original is lost.
+     */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Body {
         String[] value();
@@ -55,12 +58,15 @@ public final class Intercept {
     }
 
     /**
-     * Replaces the receiver and the arguments of a method before its body runs, on every thread. The intercepting
-     * method takes one value and returns its replacement. It is applied to all values of that type.
+     * Replaces the calls that the JDK makes to one of its native methods. The intercepting method may leave out the
+     * last parameters, and has the same result as the native method.
      */
     @Retention(RetentionPolicy.RUNTIME)
-    public @interface Values {
+    public @interface Native {
         String[] value();
+
+        /** The method that decides if a call is replaced; see {@link Body#when}. */
+        String when() default "";
     }
 
     /** Replaces the value that is read from a static field. The method gets the real value, on every thread. */

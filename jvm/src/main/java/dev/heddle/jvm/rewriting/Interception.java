@@ -17,7 +17,7 @@ record Interception(
         Kind kind, String owner, String name, Method handler, Method guard, Intercept.Callers callers,
         String required) {
     enum Kind {
-        CALL, BEFORE_CALL, BODY, BEFORE_BODY, VALUES, READ
+        CALL, BEFORE_CALL, BODY, BEFORE_BODY, NATIVE, READ
     }
 
     /**
@@ -38,8 +38,9 @@ record Interception(
                     add(found, Kind.BODY, body.value(), method, guard, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.BeforeBody body) {
                     add(found, Kind.BEFORE_BODY, body.value(), method, null, Intercept.Callers.JDK);
-                } else if (annotation instanceof Intercept.Values values) {
-                    add(found, Kind.VALUES, values.value(), method, null, Intercept.Callers.JDK);
+                } else if (annotation instanceof Intercept.Native call) {
+                    Method guard = call.when().isEmpty() ? defaultGuard : method(type, call.when());
+                    add(found, Kind.NATIVE, call.value(), method, guard, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Read read) {
                     add(found, Kind.READ, read.value(), method, null, read.by());
                 }
@@ -81,6 +82,13 @@ record Interception(
                     : Type.getType(parameters[i]).equals(values.get(i)) || i == 0 && isReceiver(parameters[0]);
         }
         return fits;
+    }
+
+    /** Returns true if the handler's result can stand for a result of this type. */
+    boolean returns(Type result) {
+        return handler.getReturnType() == Object.class
+                ? result.getSort() >= Type.ARRAY
+                : Type.getReturnType(handler).equals(result);
     }
 
     /** Returns true if a parameter has the member's class. It then also accepts a receiver of a subclass. */

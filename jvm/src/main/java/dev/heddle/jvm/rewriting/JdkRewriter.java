@@ -42,18 +42,35 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "java/util/TimerTask", "java/util/TimerThread", "java/util/TreeMap", "java/util/WeakHashMap",
             "sun/util/locale/provider/CalendarProviderImpl");
 
+    /**
+     * The classes that call an {@linkplain Intercept.Native intercepted native method} of another class, including
+     * their nested classes.
+     */
+    private static final Set<String> CALLERS_OF_OTHER_NATIVES = Set.of(
+            "java/io/File", "sun/nio/fs/UnixCopyFile", "sun/nio/fs/UnixDirectoryStream",
+            "sun/nio/fs/UnixException",
+            "sun/nio/fs/UnixFileAttributeViews", "sun/nio/fs/UnixFileAttributes", "sun/nio/fs/UnixFileSystem",
+            "sun/nio/fs/UnixFileSystemProvider", "sun/nio/fs/UnixSecureDirectoryStream",
+            "sun/nio/fs/UnixUserDefinedFileAttributeView", "sun/nio/fs/UnixUserPrincipals");
+
     private static volatile JdkRewriter installed;
 
     private final Handlers handlers;
     private final CallSites callSites;
     /** The classes that declare an intercepted method or field. */
     private final Set<String> owners = new HashSet<>();
+    private final Set<String> callersOfNatives = new HashSet<>(CALLERS_OF_OTHER_NATIVES);
+    private final NativeCalls nativeCalls;
     private volatile IllegalStateException failure;
 
     JdkRewriter(Handlers handlers) {
         this.handlers = handlers;
         callSites = new CallSites(handlers, null, Forwarding::callThroughBridge);
+        nativeCalls = new NativeCalls(callSites);
         for (Interception one : handlers.all()) {
+            if (one.kind() == Interception.Kind.NATIVE) {
+                callersOfNatives.add(one.owner());
+            }
             if (one.callers() == Intercept.Callers.JDK && one.kind() != Interception.Kind.CALL) {
                 owners.add(one.owner());
                 // A class may keep a static field in a nested class, which it initializes on first use.
@@ -187,19 +204,23 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     boolean isRewritten(ClassLoader loader, String name) {
         return (loader == null || loader == ClassLoader.getPlatformClassLoader())
-                && (owners.contains(name) || isCaller(name));
+                && (owners.contains(name) || isCaller(name) || callersOfNatives.contains(outermost(name)));
     }
 
     private static boolean isCaller(String name) {
-        int nested = name.indexOf('$');
-        return CALLERS.contains(nested < 0 ? name : name.substring(0, nested))
+        return CALLERS.contains(outermost(name))
                 || PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
+    }
+
+    private static String outermost(String name) {
+        int nested = name.indexOf('$');
+        return nested < 0 ? name : name.substring(0, nested);
     }
 
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
         try {
-            return name != null && isRewritten(loader, name) ? rewrite(bytes) : null;
+            return name != null && isRewritten(loader, name) ? rewrite(name, bytes) : null;
         } catch (RuntimeException | Error e) {
             // Record the exception, because the JVM ignores the exceptions of a transformer.
             failure = cannotRewrite(name.replace('/', '.'), e);
@@ -207,7 +228,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private byte[] rewrite(byte[] bytes) {
+    private byte[] rewrite(String name, byte[] original) {
+        byte[] bytes = callersOfNatives.contains(outermost(name)) ? nativeCalls.rewrite(original) : original;
         ClassNode type = Code.read(bytes, 0);
         boolean caller = isCaller(type.name);
         for (MethodNode method : type.methods) {
@@ -221,7 +243,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 }
                 replaceReads(method);
                 interceptBody(type, method);
-                replaceValues(type, method);
+            } else if ((method.access & ACC_NATIVE) != 0) {
+                interceptBody(type, method);
             }
         }
         return Code.write(type, bytes);
@@ -256,8 +279,11 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             if ((replaces || one.kind() == Interception.Kind.BEFORE_BODY) && one.owner().equals(type.name)
                     && one.accepts(values)) {
                 InsnList code = call(one.handler(), values);
-                if (replaces) {
-                    Type result = Type.getReturnType(method.desc);
+                Type result = Type.getReturnType(method.desc);
+                if ((method.access & ACC_NATIVE) != 0) {
+                    method.access &= ~ACC_NATIVE;
+                    code.add(new InsnNode(result.getOpcode(IRETURN)));
+                } else if (replaces) {
                     LabelNode original = new LabelNode();
                     code.insert(new JumpInsnNode(IFEQ, original));
                     code.insert(call(one.guard(), values));
@@ -269,22 +295,6 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 method.instructions.insert(code);
                 callSites.recordMatch(one);
                 return;
-            }
-        }
-    }
-
-    private void replaceValues(ClassNode type, MethodNode method) {
-        for (Interception one : handlers.named(method.name)) {
-            if (one.kind() == Interception.Kind.VALUES && one.owner().equals(type.name)) {
-                int local = 0;
-                for (Type value : Code.values(type.name, method.desc, Code.isStatic(method.access))) {
-                    if (value.equals(Type.getReturnType(one.handler()))) {
-                        method.instructions.insert(Code.of(new VarInsnNode(ALOAD, local),
-                                Forwarding.callThroughBridge(one.handler()), new VarInsnNode(ASTORE, local)));
-                        callSites.recordMatch(one);
-                    }
-                    local += value.getSize();
-                }
             }
         }
     }

@@ -31,6 +31,13 @@ public interface Memory {
 
     void putBoolean(Object object, long offset, boolean value);
 
+    void putInt(Object object, long offset, int value);
+
+    void putLong(Object object, long offset, long value);
+
+    long allocateMemory(long bytes);
+
+    int getInt(Object object, long offset);
     void park(boolean absolute, long time);
 
     void unpark(Object thread);

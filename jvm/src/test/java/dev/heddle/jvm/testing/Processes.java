@@ -48,7 +48,9 @@ final class Processes implements TargetSystem {
     }
 
     @Override
-    public void stop(Node node) {}
+    public void stop(Node node) {
+        jvm.tcp().crashed(node);
+    }
 
     @Override
     public Message command(Endpoint client, Node node, String text, int operation) {

@@ -5,6 +5,7 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.world.Port;
 import java.util.List;
 
@@ -57,7 +58,7 @@ final class MainThread {
         } catch (PowerLoss | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (host.isStopping()) {
+            if (host.isStopping() || InjectedException.causes(thrown)) {
                 host.restart();
                 return;
             } else if (!isScenarioAtFault()) {
@@ -83,7 +84,8 @@ final class MainThread {
 
     /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
     private boolean isScenarioAtFault() {
-        return !ended && node.incarnation() == 1 && (port.faultFree() || !host.resident.isActive());
+        return !ended && node.incarnation() == 1 && !node.disk().isFaulty()
+                && (port.faultFree() || !host.resident.isActive());
     }
 
     /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */

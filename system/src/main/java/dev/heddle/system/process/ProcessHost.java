@@ -1,7 +1,7 @@
 package dev.heddle.system.process;
 
+import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.EnvironmentTimer;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.concurrent.TimeUnit;
 
@@ -16,6 +16,16 @@ public final class ProcessHost {
     private boolean starting = true;
     /** True once the process has been asked to end. */
     private boolean signaled;
+
+    /** True once nothing but its shutdown hooks keeps the process from ending. */
+    private boolean ending;
+
+    private HookState hooks = HookState.WAITING;
+
+    /** The progress of the shutdown hooks. */
+    private enum HookState {
+        WAITING, RUNNING, ENDED
+    }
 
     ProcessHost(SimulatedProcess process, World world, Deployment deployment) {
         this.process = process;
@@ -47,7 +57,8 @@ public final class ProcessHost {
     }
 
     boolean hasEnded() {
-        return resident.hasEnded(signaled || !starting && !process.hasThreads());
+        boolean idle = !starting && !process.hasThreads();
+        return resident.isActive() ? resident.hasEnded(signaled || idle) : idle;
     }
 
     /** Restarts the node if the process has nothing left to do. */
@@ -61,14 +72,35 @@ public final class ProcessHost {
     void shutDown() {
         later("SIGTERM", 0, () -> {
             signaled = true;
+            runHooks();
             if (!resident.shutDown()) {
                 restart();
             }
         });
     }
 
+    /** Ends the process when its shutdown hooks have run, and then restarts the node. */
     void restart() {
-        restartAfter(RESTART_NANOS);
+        ending = true;
+        runHooks();
+        if (hooks == HookState.ENDED) {
+            restartAfter(RESTART_NANOS);
+        }
+    }
+
+    private void runHooks() {
+        if (hooks == HookState.WAITING && process.shutdownHooks().isEmpty()) {
+            hooks = HookState.ENDED;
+        } else if (hooks == HookState.WAITING) {
+            hooks = HookState.RUNNING;
+            later("shutdown-hooks", 0, () -> process.run(process.node().endpoint(), () -> {
+                process.shutdownHooks().run();
+                hooks = HookState.ENDED;
+                if (ending) {
+                    restart();
+                }
+            }));
+        }
     }
 
     void restartAfter(long nanos) {

@@ -10,7 +10,6 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.files.NodeFiles;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ public final class ProcessSystem extends ScenarioSystem {
      */
     private static final int MAX_START_MICROS = 1_000_000;
 
-    private final List<NodeFiles> files = new ArrayList<>();
     /** The running process of each node, or null. */
     private final ProcessHost[] hosts;
     private final Reception[] receptions;
@@ -40,7 +38,6 @@ public final class ProcessSystem extends ScenarioSystem {
             throw HookError.wrong("the scenario", "has processes, which need simulated time and the"
                     + " fifo network; remove --timing and --network");
         }
-        world.nodes().forEach(node -> files.add(SimulatedJvm.outside(() -> new NodeFiles(scenario.loader()))));
         hosts = new ProcessHost[world.size()];
         receptions = new Reception[world.size()];
         deployment = plugin.apply(jvm);
@@ -50,8 +47,7 @@ public final class ProcessSystem extends ScenarioSystem {
     protected void startNode(Node node) {
         long seed = world.port().random().nextLong();
         SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
-        process.runsOnOwnMachine(
-                files.get(node.index()), ((ProcessSpec) definition.specs().get(node.index())).environment());
+        process.runsAlone(((ProcessSpec) definition.specs().get(node.index())).environment());
         ProcessHost host = new ProcessHost(process, world, deployment);
         hosts[node.index()] = host;
         receptions[node.index()] = new Reception(host, definition);
@@ -114,7 +110,6 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     public void close() {
-        SimulatedJvm.runOutside(() -> files.forEach(NodeFiles::clear));
         jvm.reset(newStatics(world::seed, false));
     }
 }

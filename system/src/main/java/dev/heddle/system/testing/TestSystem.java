@@ -1,6 +1,7 @@
 package dev.heddle.system.testing;
 
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
@@ -15,12 +16,10 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.EnvironmentTimer;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
-import dev.heddle.jvm.files.NodeFiles;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -36,7 +35,6 @@ final class TestSystem implements TargetSystem {
     private final String focus;
     private final World world;
     private final BiConsumer<SimulatedProcess, TestProgram> plugin;
-    private final NodeFiles files;
     private final StaticState initial = new StaticState();
     private final SimulatedJvm jvm;
 
@@ -57,7 +55,6 @@ final class TestSystem implements TargetSystem {
 
     TestSystem(TestProgram program, String focus, World world, BiConsumer<SimulatedProcess, TestProgram> plugin) {
         this.plugin = plugin;
-        files = SimulatedJvm.outside(() -> new NodeFiles(program.loader()));
         this.program = program;
         this.focus = focus;
         this.world = world;
@@ -71,7 +68,7 @@ final class TestSystem implements TargetSystem {
         over = false;
         beginTest();
         process = jvm.start(node, initial.restarted(world::seed, false));
-        process.runsOnOwnMachine(files, Map.of());
+        process.runsAlone(Map.of());
         plugin.accept(process, program);
         process.onRefusal(progress::refused);
         process.onCatch(world.log().recording() ? this::caught : null);
@@ -190,7 +187,6 @@ final class TestSystem implements TargetSystem {
 
     @Override
     public void reset() {
-        SimulatedJvm.runOutside(files::clear);
         jvm.reset(initial);
     }
 

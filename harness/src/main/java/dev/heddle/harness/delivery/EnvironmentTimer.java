@@ -1,7 +1,4 @@
-package dev.heddle.jvm;
-
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Timer;
+package dev.heddle.harness.delivery;
 
 /** A timer of the environment in which a node runs, not of the node's own code. */
 public final class EnvironmentTimer extends Timer {

@@ -1,0 +1,62 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.files.SimulatedFileSystem;
+import java.util.concurrent.TimeUnit;
+
+/** The computer of one node in one execution. It outlives the node's processes. */
+public final class SimulatedMachine {
+    /** The number of processors that each machine has. */
+    public static final int PROCESSORS = 4;
+
+    /** The age that the application's own files have when an execution begins. */
+    private static final long INSTALLED_NANOS = TimeUnit.DAYS.toNanos(1);
+
+    private final SimulatedJvm jvm;
+    private final Node node;
+    private SimulatedFileSystem files;
+
+    /** @param node null for the machine of the background process */
+    SimulatedMachine(SimulatedJvm jvm, Node node) {
+        this.jvm = jvm;
+        this.node = node;
+    }
+
+    /** Returns a seed for everything that differs between machines. */
+    public long seed() {
+        // The results of background work outlive the execution, so they must not depend on its seed.
+        return node == null ? 0 : Mix64.mix(jvm.world.seed(), node.index());
+    }
+
+    /** Returns the time of the wall clock, in nanoseconds since 1970-01-01T00:00:00Z. */
+    public long wallNanos() {
+        return node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos());
+    }
+
+    public SimulatedFileSystem files() {
+        if (files == null) {
+            SimulatedFileSystem.Host host = new SimulatedFileSystem.Host(
+                    node == null ? new NodeDisk() : node.disk(), this::wallNanos, SimulatedJvm::runOutside);
+            files = new SimulatedFileSystem(host, seed(), World.EPOCH_NANOS - INSTALLED_NANOS);
+        }
+        return files;
+    }
+
+    /** Called when the node has crashed. */
+    void crashed() {
+        if (files != null && node.hasLostPower()) {
+            files.losePower(node.crashSeed());
+        }
+    }
+
+    /** Forgets the last execution. */
+    void reset() {
+        if (files != null) {
+            files.discard();
+        }
+        files = null;
+    }
+}

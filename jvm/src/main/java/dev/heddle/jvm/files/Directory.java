@@ -1,0 +1,91 @@
+package dev.heddle.jvm.files;
+
+import java.nio.file.Path;
+import java.nio.file.WatchEvent;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/** A folder. The entries of a real folder appear in it when they are first needed. */
+public final class Directory extends Inode {
+    /** The listeners that are told the name of each entry that changes. */
+    final List<BiConsumer<WatchEvent.Kind<Path>, String>> watchers = new ArrayList<>();
+
+    /** True once a listing needs no further look at the real folder. */
+    boolean listed;
+
+    private final RealFiles real;
+    private final Map<String, Inode> entries = new TreeMap<>();
+
+    /** The names for which the real folder no longer matters. */
+    private final Set<String> known = new HashSet<>();
+
+    private Directory parent = this;
+    private String ownName = "";
+
+    Directory(RealFiles real) {
+        this.real = real;
+    }
+
+    @Override
+    public long size() {
+        return FileContent.PAGE_BYTES;
+    }
+
+    /** Returns the entry with a name, or null. */
+    Inode get(String name) {
+        if (name.equals(".") || name.equals("..")) {
+            return name.equals(".") ? this : parent;
+        } else if (origin != null && known.add(name)) {
+            set(name, real.find(origin, name));
+        }
+        return entries.get(name);
+    }
+
+    /** Adds or replaces an entry, or removes it if {@code inode} is null. */
+    void set(String name, Inode inode) {
+        known.add(name);
+        Inode replaced = inode == null ? entries.remove(name) : entries.put(name, inode);
+        if (replaced != null) {
+            replaced.links--;
+        }
+        if (inode != null) {
+            inode.links++;
+        }
+        if (inode instanceof Directory child) {
+            child.parent = this;
+            child.ownName = name;
+        }
+    }
+
+    /** Returns the names of all entries, in alphabetical order. */
+    List<String> names() {
+        if (origin != null && !listed) {
+            listed = true;
+            real.list(origin).forEach(this::get);
+        }
+        return List.copyOf(entries.keySet());
+    }
+
+    /** Returns true if this directory is {@code other}, or lies below it. */
+    boolean isWithin(Inode other) {
+        return this == other || parent != this && parent.isWithin(other);
+    }
+
+    /** Returns the absolute path without symbolic links. */
+    String path() {
+        return parent == this ? "/" : parent.pathOf(ownName);
+    }
+
+    String pathOf(String name) {
+        return parent == this ? "/" + name : path() + "/" + name;
+    }
+
+    void tellWatchers(WatchEvent.Kind<Path> kind, String name) {
+        List.copyOf(watchers).forEach(watcher -> watcher.accept(kind, name));
+    }
+}

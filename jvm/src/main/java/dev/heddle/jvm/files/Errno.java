@@ -1,0 +1,36 @@
+package dev.heddle.jvm.files;
+
+import dev.heddle.harness.disk.DiskException;
+
+/** The errors of file operations, with their names, numbers and texts on Linux. */
+public enum Errno {
+    EACCES(13, "Permission denied"),
+    EBADF(9, "Bad file descriptor"),
+    EEXIST(17, "File exists"),
+    EINVAL(22, "Invalid argument"),
+    EIO(5, "Input/output error " + DiskException.INJECTED),
+    EISDIR(21, "Is a directory"),
+    ELOOP(40, "Too many levels of symbolic links"),
+    ENAMETOOLONG(36, "File name too long"),
+    ENOENT(2, "No such file or directory"),
+    ENOSPC(28, "No space left on device " + DiskException.INJECTED),
+    ENOTDIR(20, "Not a directory"),
+    ENOTEMPTY(39, "Directory not empty"),
+    ENOTSUP(95, "Operation not supported"),
+    EPERM(1, "Operation not permitted");
+
+    public final int numberOnLinux;
+    public final String text;
+
+    Errno(int numberOnLinux, String text) {
+        this.numberOnLinux = numberOnLinux;
+        this.text = text;
+    }
+
+    /** Throws this error if the condition holds. */
+    public void raiseIf(boolean condition) throws ErrnoException {
+        if (condition) {
+            throw new ErrnoException(this);
+        }
+    }
+}

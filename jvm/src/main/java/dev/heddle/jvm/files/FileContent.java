@@ -1,0 +1,209 @@
+package dev.heddle.jvm.files;
+
+import dev.heddle.harness.random.Rng;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The bytes of a file, in two versions: as reads see them, and as the disk has them. Both consist of pages, and a
+ * missing page holds zeros. The versions share a page until it is written.
+ */
+final class FileContent {
+    static final int PAGE_BYTES = 4096;
+
+    /** The number of bytes that a disk writes completely or not at all. */
+    static final int SECTOR_BYTES = 512;
+
+    private static final byte[] ZEROS = new byte[PAGE_BYTES];
+
+    /** The pages that reads see, by their numbers, except those that are {@link #mapped}. */
+    private final NavigableMap<Long, byte[]> cached = new TreeMap<>();
+
+    private final NavigableMap<Long, byte[]> stored = new TreeMap<>();
+
+    /** The pages that have been written since the last {@link #force}. */
+    private final Set<Long> dirty = new TreeSet<>();
+
+    /** The pages that lie in {@link #memory}. */
+    private final NavigableSet<Long> mapped = new TreeSet<>();
+
+    private MappedMemory memory;
+    private boolean mappedForWriting;
+    private long size;
+    private long storedSize;
+
+    /** The smallest size since the last {@link #force}. */
+    private long smallestSize;
+
+    long size() {
+        return size;
+    }
+
+    /** Returns true if the bytes can change without a call of {@link #write}. */
+    boolean isMappedForWriting() {
+        return mappedForWriting;
+    }
+
+    /** Fills a buffer, as far as the file reaches. */
+    void read(long position, ByteBuffer into) {
+        for (long at = position; into.hasRemaining() && at < size;) {
+            int offset = (int) (at % PAGE_BYTES);
+            int count = (int) Math.min(Math.min(into.remaining(), PAGE_BYTES - offset), size - at);
+            into.put(page(at / PAGE_BYTES), offset, count);
+            at += count;
+        }
+    }
+
+    /** Writes the remaining bytes of a buffer. */
+    void write(long position, ByteBuffer from) {
+        for (long at = position; from.hasRemaining();) {
+            long number = at / PAGE_BYTES;
+            int offset = (int) (at % PAGE_BYTES);
+            int count = Math.min(from.remaining(), PAGE_BYTES - offset);
+            byte[] page = page(number);
+            page = page == ZEROS || page == stored.get(number) ? page.clone() : page;
+            from.get(page, offset, count);
+            put(number, page);
+            dirty.add(number);
+            at += count;
+            size = Math.max(size, at);
+        }
+    }
+
+    /** Cuts the file, or extends it with zeros. */
+    void resize(long newSize) {
+        if (newSize < size) {
+            long last = newSize / PAGE_BYTES;
+            cached.tailMap(last, false).clear();
+            mapped.tailSet(last, false).forEach(number -> put(number, ZEROS));
+            put(last, cutOff(page(last), (int) (newSize % PAGE_BYTES)));
+            dirty.add(last);
+        }
+        size = newSize;
+        smallestSize = Math.min(smallestSize, newSize);
+    }
+
+    private static byte[] cutOff(byte[] page, int kept) {
+        return Arrays.copyOf(Arrays.copyOf(page, kept), PAGE_BYTES);
+    }
+
+    private byte[] page(long number) {
+        if (!mapped.contains(number)) {
+            return cached.getOrDefault(number, ZEROS);
+        }
+        byte[] page = new byte[PAGE_BYTES];
+        memory.read(number * PAGE_BYTES, page);
+        return page;
+    }
+
+    private void put(long number, byte[] page) {
+        if (mapped.contains(number)) {
+            memory.write(number * PAGE_BYTES, page);
+        } else {
+            cached.put(number, page);
+        }
+    }
+
+    // ---- mapping ----
+
+    /** Returns the memory of the mapped pages, or null. */
+    MappedMemory memory() {
+        return memory;
+    }
+
+    /** Moves a range of the file into native memory. Earlier mappings go stale if it is other memory than before. */
+    void map(MappedMemory into, long position, long length, boolean writable) {
+        if (into != memory) {
+            unmap();
+        }
+        memory = into;
+        mappedForWriting |= writable;
+        for (long number = position / PAGE_BYTES; number * PAGE_BYTES < position + length; number++) {
+            if (mapped.add(number)) {
+                put(number, Objects.requireNonNullElse(cached.remove(number), ZEROS));
+            }
+        }
+    }
+
+    private void unmap() {
+        for (long number : mapped) {
+            byte[] page = page(number);
+            if (!Arrays.equals(page, ZEROS)) {
+                cached.put(number, page);
+            }
+            dirty.add(number);
+        }
+        mapped.clear();
+        mappedForWriting = false;
+    }
+
+    // ---- durability ----
+
+    /** Makes the disk have what reads see. */
+    void force() {
+        if (smallestSize < storedSize) {
+            stored.tailMap(smallestSize / PAGE_BYTES, false).clear();
+        }
+        dirty.addAll(mappedForWriting ? mapped : Set.of());
+        for (long number : dirty) {
+            byte[] page = page(number);
+            if (Arrays.equals(page, ZEROS)) {
+                stored.remove(number);
+            } else {
+                stored.put(number, page);
+            }
+        }
+        dirty.clear();
+        storedSize = size;
+        smallestSize = size;
+    }
+
+    /** Loses all, some or none of the changes since the last {@link #force}. */
+    void losePower(Rng rng) {
+        unmap();
+        switch (rng.nextInt(4)) {
+            case 0, 1 -> loseAll();
+            case 2 -> tear(rng);
+            default -> {}
+        }
+        force();
+    }
+
+    private void loseAll() {
+        cached.clear();
+        cached.putAll(stored);
+        dirty.clear();
+        size = storedSize;
+        smallestSize = size;
+    }
+
+    /**
+     * Keeps any of the overwritten sectors, and a prefix of the appended ones. The file system records a larger size
+     * only after the data, so a file never ends with garbage.
+     */
+    private void tear(Rng rng) {
+        long overwritten = smallestSize;
+        long end = overwritten + (long) (rng.nextDouble() * (size - overwritten + SECTOR_BYTES));
+        long newSize = Math.min(size, Math.max(overwritten, end - end % SECTOR_BYTES));
+        for (long number : dirty) {
+            byte[] page = page(number).clone();
+            for (int offset = 0; offset < PAGE_BYTES; offset += SECTOR_BYTES) {
+                long start = number * PAGE_BYTES + offset;
+                // The sector in which the appended bytes begin was written if these have survived.
+                boolean hasAppended = newSize > overwritten && start + SECTOR_BYTES > overwritten;
+                if (start < overwritten && !hasAppended && rng.chance(0.5)) {
+                    System.arraycopy(stored.getOrDefault(number, ZEROS), offset, page, offset,
+                            (int) Math.min(SECTOR_BYTES, overwritten - start));
+                }
+            }
+            cached.put(number, page);
+        }
+        resize(newSize);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.heddle.jvm.files;
+
+import java.nio.file.Path;
+
+/** A file of any type, apart from its names. The machine has one user, who owns all files. */
+public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink, Device {
+    /** The bits of {@link #permissions} that apply to the owner. */
+    public static final int READ = 0400;
+    public static final int WRITE = 0200;
+    public static final int EXECUTE = 0100;
+
+    /** The bits that {@code chmod} sets. */
+    public int permissions;
+
+    /** The times, in nanoseconds since 1970-01-01T00:00:00Z. Reading a file does not change them. */
+    public long createdNanos;
+    public long modifiedNanos;
+    public long accessedNanos;
+
+    /** The real file that this file shows, or null if it was created in the simulation. */
+    Path origin;
+
+    long number;
+    int links;
+
+    /** Returns a number that no other file of the machine has. */
+    public long number() {
+        return number;
+    }
+
+    /** Returns the number of names that the file has. */
+    public int links() {
+        return links;
+    }
+
+    /** Returns the size in bytes. */
+    public abstract long size();
+
+    /** Returns true if the owner has all of these permissions. */
+    public boolean allows(int bits) {
+        return (permissions & bits) == bits;
+    }
+}

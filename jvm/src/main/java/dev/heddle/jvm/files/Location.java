@@ -1,0 +1,78 @@
+package dev.heddle.jvm.files;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.StandardWatchEventKinds;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The place that a path leads to: a name in a directory.
+ *
+ * @param inode the file with that name, or null if there is none
+ */
+public record Location(Directory directory, String name, Inode inode) {
+    private static final int MAX_LINKS = 40;
+    private static final int MAX_NAME_BYTES = 255;
+
+    /**
+     * Follows a path.
+     *
+     * @param start the directory at which the path begins, even if it is absolute
+     * @param follow true if a symbolic link at the end of the path is followed too
+     */
+    static Location of(Directory root, Directory start, String path, boolean follow) throws ErrnoException {
+        Deque<String> names = new ArrayDeque<>(namesOf(path));
+        Location at = new Location(start, ".", start);
+        for (int links = 0; !names.isEmpty();) {
+            Directory directory = at.asDirectory();
+            String name = names.remove();
+            Errno.EACCES.raiseIf(!directory.allows(Inode.EXECUTE));
+            Errno.ENAMETOOLONG.raiseIf(name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES);
+            at = new Location(directory, name, directory.get(name));
+            if (at.inode instanceof SymbolicLink link && (follow || !names.isEmpty())) {
+                Errno.ELOOP.raiseIf(++links > MAX_LINKS);
+                new ArrayDeque<>(namesOf(link.target)).descendingIterator().forEachRemaining(names::addFirst);
+                Directory base = link.target.startsWith("/") ? root : directory;
+                at = new Location(base, ".", base);
+            }
+        }
+        return at;
+    }
+
+    private static List<String> namesOf(String path) {
+        return Stream.of(path.split("/")).filter(name -> !name.isEmpty()).toList();
+    }
+
+    /** Returns the file, which must exist. */
+    public Inode existing() throws ErrnoException {
+        Errno.ENOENT.raiseIf(inode == null);
+        return inode;
+    }
+
+    /** Returns the file, which must be a directory. */
+    public Directory asDirectory() throws ErrnoException {
+        Errno.ENOTDIR.raiseIf(!(existing() instanceof Directory));
+        return (Directory) inode;
+    }
+
+    /** Returns the absolute path without symbolic links. */
+    public String realPath() {
+        return inode instanceof Directory own ? own.path() : directory.pathOf(name);
+    }
+
+    /** Tells the directory's watchers that the file has changed, unless the file has lost this name. */
+    public void modified() {
+        if (!directory.watchers.isEmpty() && directory.get(name) == inode) {
+            directory.tellWatchers(StandardWatchEventKinds.ENTRY_MODIFY, name);
+        }
+    }
+
+    /** Throws unless an entry with this name may be added or removed. */
+    void requireChangeable() throws ErrnoException {
+        Errno.EINVAL.raiseIf(name.equals(".") || name.equals(".."));
+        Errno.ENOENT.raiseIf(directory.links == 0);
+        Errno.EACCES.raiseIf(!directory.allows(Inode.WRITE));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.heddle.jvm.files;
+
+import dev.heddle.jvm.rewriting.Memory;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Native memory that holds the mapped pages of one file, each at its position in the file. The operating system
+ * provides only the pages that are used.
+ *
+ * <p>The memory is used again instead of being freed, so that a buffer which outlives its execution cannot abort the
+ * JVM.
+ */
+public final class MappedMemory {
+    private static final long MIN_BYTES = 1L << 26;
+
+    /** The room that is left for a file that grows and is mapped again, as a multiple of its size. */
+    private static final int GROWTH = 8;
+
+    /** A real mapping begins at a page. A simulated one begins this many bytes later, and is recognized by that. */
+    private static final int MARK = 512;
+
+    private static final List<MappedMemory> UNUSED = new ArrayList<>();
+
+    final long address;
+    final long capacity;
+
+    private MappedMemory(long capacity) {
+        long start = Memory.UNSAFE.allocateMemory(capacity + 2 * FileContent.PAGE_BYTES);
+        address = (start / FileContent.PAGE_BYTES + 1) * FileContent.PAGE_BYTES + MARK;
+        this.capacity = capacity;
+    }
+
+    /** Returns memory with undefined contents for at least this many bytes. */
+    static synchronized MappedMemory reserve(long bytes) {
+        for (int i = 0; i < UNUSED.size(); i++) {
+            if (UNUSED.get(i).capacity >= bytes) {
+                return UNUSED.remove(i);
+            }
+        }
+        return new MappedMemory(Math.max(MIN_BYTES, bytes < Integer.MAX_VALUE / GROWTH ? bytes * GROWTH : bytes));
+    }
+
+    static synchronized void release(List<MappedMemory> memories) {
+        UNUSED.addAll(memories);
+    }
+
+    /** Returns true if a mapping that begins at this address is simulated. */
+    public static boolean isSimulated(long start) {
+        return start % FileContent.PAGE_BYTES == MARK;
+    }
+
+    boolean contains(long other) {
+        return other >= address && other < address + capacity;
+    }
+
+    void read(long position, byte[] into) {
+        NativeBytes.at(address + position, into.length).get(into);
+    }
+
+    void write(long position, byte[] bytes) {
+        NativeBytes.at(address + position, bytes.length).put(bytes);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.heddle.jvm.files;
+
+import dev.heddle.harness.disk.DiskError;
+import dev.heddle.harness.disk.DiskPoint;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A file that has been opened, with its position. */
+public final class OpenFile {
+    /** The position of the next read or write, in bytes. */
+    public long position;
+
+    private final SimulatedFileSystem files;
+    private final Location location;
+    private final Set<StandardOpenOption> options;
+
+    /** The names that a listing has not returned yet, or null before it begins. */
+    private Iterator<String> listing;
+
+    OpenFile(SimulatedFileSystem files, Location location, Set<StandardOpenOption> options) {
+        this.files = files;
+        this.location = location;
+        this.options = options;
+    }
+
+    /** Returns the place at which the file was opened. */
+    public Location location() {
+        return location;
+    }
+
+    public long size() {
+        return location.inode().size();
+    }
+
+    /** Reads at the file's own position, and advances it; see {@link #read(long, ByteBuffer)}. */
+    public int read(ByteBuffer into) throws ErrnoException {
+        int count = read(position, into);
+        position += Math.max(0, count);
+        return count;
+    }
+
+    /** Fills a buffer as far as possible. Returns the number of bytes, or -1 at the end of the file. */
+    public int read(long at, ByteBuffer into) throws ErrnoException {
+        Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.READ));
+        RegularFile file = regular();
+        Errno.EIO.raiseIf(files.host.disk().fails(DiskError.READ));
+        int before = into.position();
+        file.content().read(at, into);
+        return into.position() == before && into.hasRemaining() ? -1 : into.position() - before;
+    }
+
+    /** Writes at the file's own position, and advances it. Returns the number of bytes, which are all. */
+    public int write(ByteBuffer from) throws ErrnoException {
+        int count = write(position, from);
+        position = options.contains(StandardOpenOption.APPEND) ? size() : position + count;
+        return count;
+    }
+
+    /** Writes all remaining bytes of a buffer, and returns their number. */
+    public int write(long wanted, ByteBuffer from) throws ErrnoException {
+        Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.WRITE));
+        int count = from.remaining();
+        long at = options.contains(StandardOpenOption.APPEND) ? size() : wanted;
+        change(at + count > size(), content -> content.write(at, from));
+        return count;
+    }
+
+    /** Cuts the file, or extends it with zeros. */
+    public void resize(long size) throws ErrnoException {
+        Errno.EINVAL.raiseIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
+        change(false, content -> content.resize(size));
+    }
+
+    private void change(boolean needsSpace, Consumer<FileContent> change) throws ErrnoException {
+        RegularFile file = regular();
+        files.beforeWrite(needsSpace);
+        files.writeBack.beforeChange(file);
+        change.accept(file.content());
+        file.modifiedNanos = files.host.clock().getAsLong();
+        location.modified();
+        files.host.disk().done(DiskPoint.Operation.WRITE);
+        if (options.contains(StandardOpenOption.SYNC)) {
+            force();
+        }
+    }
+
+    /** Makes the file durable, together with its name. */
+    public void force() throws ErrnoException {
+        files.force(location.inode());
+    }
+
+    /** Maps a range of the file into native memory, and returns the address of the range. */
+    public long map(long at, long length, FileChannel.MapMode mode) throws ErrnoException {
+        RegularFile file = regular();
+        FileContent content = file.content();
+        if (mode == FileChannel.MapMode.PRIVATE) {
+            MappedMemory copy = files.reserve(file, length);
+            ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));
+            content.read(at, bytes);
+            copy.write(0, bytes.array());
+            return copy.address;
+        }
+        boolean writable = mode == FileChannel.MapMode.READ_WRITE;
+        if (writable) {
+            files.writeBack.beforeChange(file);
+        }
+        long end = at + length + FileContent.PAGE_BYTES;
+        boolean fits = content.memory() != null && content.memory().capacity >= end;
+        content.map(fits ? content.memory() : files.reserve(file, Math.max(end, size())), at, length, writable);
+        return content.memory().address + at;
+    }
+
+    /** Returns the next name of a directory, or null after the last. */
+    public String nextName() throws ErrnoException {
+        Directory directory = location.asDirectory();
+        listing = listing == null ? files.list(directory).iterator() : listing;
+        return listing.hasNext() ? listing.next() : null;
+    }
+
+    private RegularFile regular() throws ErrnoException {
+        Errno.EISDIR.raiseIf(!(location.inode() instanceof RegularFile));
+        return (RegularFile) location.inode();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.heddle.jvm.files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The files of the real machine, as far as they show through. They are only read. Their times and owners are not
+ * shown, because these differ between two copies of a project.
+ */
+final class RealFiles {
+    private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final SimulatedFileSystem files;
+
+    /** An access to real files. */
+    private interface Access<T> {
+        T run() throws IOException;
+    }
+
+    RealFiles(SimulatedFileSystem files) {
+        this.files = files;
+    }
+
+    /** Returns a new inode for an entry of a real folder, or null if there is none that can be shown. */
+    Inode find(Path folder, String name) {
+        return read(null, () -> {
+            Path path = folder.resolve(name);
+            BasicFileAttributes facts =
+                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (facts.isSymbolicLink()) {
+                return shown(new SymbolicLink(Files.readSymbolicLink(path).toString()), path, 0777);
+            } else if (facts.isDirectory()) {
+                return directory(path);
+            }
+            return facts.isRegularFile() && Files.isReadable(path)
+                    ? shown(new RegularFile(this, facts.size()), path, Files.isExecutable(path) ? 0755 : 0644)
+                    : null;
+        });
+    }
+
+    /** Returns a new inode for a real folder. The temporary folder seems empty, because other programs fill it. */
+    Directory directory(Path path) {
+        Directory directory = shown(new Directory(this), path, 0755);
+        directory.listed = path.equals(TEMPORARY);
+        return directory;
+    }
+
+    /** Gives an inode that exists from the beginning its number and its times. */
+    <T extends Inode> T shown(T inode, Path path, int permissions) {
+        inode.origin = path;
+        inode.permissions = permissions;
+        inode.createdNanos = files.installedNanos;
+        inode.modifiedNanos = files.installedNanos;
+        inode.accessedNanos = files.installedNanos;
+        // The JDK looks at some files in the first execution only, which must not change the numbers of new files.
+        inode.number = files.nextRealNumber();
+        return inode;
+    }
+
+    List<String> list(Path folder) {
+        return read(List.of(), () -> {
+            try (Stream<Path> entries = Files.list(folder)) {
+                return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+            }
+        });
+    }
+
+    /** Appends the bytes of a real file. */
+    void copy(Path file, FileContent into) {
+        files.host.outside().accept(() -> {
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] buffer = new byte[BUFFER_BYTES];
+                for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
+                    into.write(into.size(), ByteBuffer.wrap(buffer, 0, count));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot read " + file + " for a simulated node", e);
+            }
+        });
+    }
+
+    /** Returns true if a path leads to this real file on the real machine too. */
+    boolean leadsTo(String path, Path file) {
+        return read(false, () -> Files.isSameFile(Path.of(path), file));
+    }
+
+    private <T> T read(T ifUnreadable, Access<T> access) {
+        List<T> result = new ArrayList<>();
+        files.host.outside().accept(() -> {
+            try {
+                result.add(access.run());
+            } catch (IOException | InvalidPathException unreadable) {
+                result.add(ifUnreadable);
+            }
+        });
+        return result.get(0);
+    }
+}

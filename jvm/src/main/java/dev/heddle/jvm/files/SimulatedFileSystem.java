@@ -1,0 +1,301 @@
+package dev.heddle.jvm.files;
+
+import dev.heddle.harness.disk.DiskError;
+import dev.heddle.harness.disk.DiskPoint;
+import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.random.Mix64;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.StandardWatchEventKinds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The files of one machine in one execution. They survive the end of a process.
+ *
+ * <p>The files of the real machine show through under their real names, and are never changed. The folders
+ * {@code /proc} and {@code /sys} describe the real machine, so they are empty.
+ */
+public final class SimulatedFileSystem {
+    /** The size of the disk. */
+    public static final long TOTAL_BYTES = 500L << 30;
+
+    /** The permissions that new files do not get. */
+    private static final int UMASK = 022;
+
+    private static final String WORKING_DIRECTORY = Path.of("").toAbsolutePath().toString();
+    private static final String JDK = System.getProperty("java.home") + "/";
+
+    /**
+     * The surroundings of a file system.
+     *
+     * @param disk the source of faults
+     * @param clock the wall clock, in nanoseconds since 1970-01-01T00:00:00Z
+     * @param outside runs code that has to see the real files
+     */
+    public record Host(NodeDisk disk, LongSupplier clock, Consumer<Runnable> outside) {}
+
+    final Host host;
+    final WriteBack writeBack;
+
+    /** The time that all real files seem to have. */
+    final long installedNanos;
+
+    private final long seed;
+    private final RealFiles real = new RealFiles(this);
+    private final Directory root;
+    private final List<MappedMemory> memories = new ArrayList<>();
+    private final List<RegularFile> mappedFiles = new ArrayList<>();
+    private long createdFiles;
+    private long realFiles;
+    private boolean changed;
+
+    /**
+     * @param seed decides the order of listings
+     * @param installedNanos the time of the files that exist from the beginning
+     */
+    public SimulatedFileSystem(Host host, long seed, long installedNanos) {
+        this.host = host;
+        this.seed = seed;
+        this.installedNanos = installedNanos;
+        writeBack = new WriteBack(host.clock);
+        root = real.directory(Path.of("/"));
+        root.links = 1;
+        Directory devices = addEmpty(root, "dev");
+        Device.BY_NAME.forEach((name, source) -> devices.set(name, real.shown(new Device(source), null, 0666)));
+        addEmpty(devices, "shm");
+        addEmpty(addEmpty(addEmpty(root, "proc"), "self"), "fd");
+        addEmpty(root, "sys");
+    }
+
+    private Directory addEmpty(Directory parent, String name) {
+        Directory directory = real.shown(new Directory(real), null, 0755);
+        parent.set(name, directory);
+        return directory;
+    }
+
+    long nextRealNumber() {
+        return Integer.MAX_VALUE - ++realFiles;
+    }
+
+    // ---- looking ----
+
+    /** Returns the place of a path; see {@link #locate(Directory, String, boolean)}. */
+    public Location locate(String path, boolean follow) throws ErrnoException {
+        return locate(null, path, follow);
+    }
+
+    /**
+     * Returns the place of a path.
+     *
+     * @param base the directory at which a relative path begins, or null for the working directory
+     * @param follow true if a symbolic link at the end of the path is followed too
+     */
+    public Location locate(Directory base, String path, boolean follow) throws ErrnoException {
+        Errno.ENOENT.raiseIf(path.isEmpty());
+        return path.startsWith("/")
+                ? Location.of(root, root, path, follow)
+                : Location.of(root, base == null ? root : base,
+                        base == null ? WORKING_DIRECTORY + "/" + path : path, follow);
+    }
+
+    /**
+     * Returns true if a path leads to unchanged code: a jar, a class, or a file of the JDK. Such a file is read from
+     * the real machine, because the JDK keeps it open for longer than an execution.
+     */
+    public boolean isLibrary(String path) {
+        if (!path.endsWith(".jar") && !path.endsWith(".class") && !path.startsWith(JDK)) {
+            return false;
+        }
+        try {
+            Inode inode = changed ? locate(path, true).inode() : null;
+            return !changed || inode instanceof RegularFile file && file.origin != null && !file.written
+                    && real.leadsTo(path, file.origin);
+        } catch (ErrnoException missing) {
+            return false;
+        }
+    }
+
+    /** Returns the names in a directory. As on ext4, their order follows from a hash that differs between machines. */
+    public List<String> list(Directory directory) throws ErrnoException {
+        Errno.EACCES.raiseIf(!directory.allows(Inode.READ));
+        return directory.names().stream()
+                .sorted(Comparator.comparingLong(name -> Mix64.mix(seed, name.hashCode()))).toList();
+    }
+
+    // ---- changing names ----
+
+    /** Opens a file, and creates it if the options say so. */
+    public OpenFile open(Location at, Set<StandardOpenOption> options, int permissions) throws ErrnoException {
+        boolean writes = options.contains(StandardOpenOption.WRITE);
+        if (options.contains(StandardOpenOption.CREATE_NEW)
+                || options.contains(StandardOpenOption.CREATE) && at.inode() == null) {
+            RegularFile created = create(at, new RegularFile(real, 0), permissions & ~UMASK);
+            return new OpenFile(this, new Location(at.directory(), at.name(), created), options);
+        }
+        Inode inode = at.existing();
+        Errno.ELOOP.raiseIf(inode instanceof SymbolicLink);
+        Errno.EISDIR.raiseIf(writes && inode instanceof Directory);
+        Errno.EACCES.raiseIf(!inode.allows(
+                (writes ? Inode.WRITE : 0) | (options.contains(StandardOpenOption.READ) ? Inode.READ : 0)));
+        OpenFile file = new OpenFile(this, at, options);
+        if (writes && inode instanceof RegularFile regular) {
+            changed = true;
+            regular.written = true;
+            if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+                file.resize(0);
+            }
+        }
+        return file;
+    }
+
+    /** Opens a device without a name. */
+    public OpenFile openDevice(Device.Source source) {
+        return new OpenFile(this, new Location(root, "dev", new Device(source)), Set.of());
+    }
+
+    public void createDirectory(Location at, int permissions) throws ErrnoException {
+        create(at, new Directory(real), permissions & ~UMASK);
+    }
+
+    public void createSymbolicLink(Location at, String target) throws ErrnoException {
+        Errno.ENOENT.raiseIf(target.isEmpty());
+        create(at, new SymbolicLink(target), 0777);
+    }
+
+    private <T extends Inode> T create(Location at, T inode, int permissions) throws ErrnoException {
+        inode.number = ++createdFiles;
+        inode.permissions = permissions;
+        inode.createdNanos = host.clock.getAsLong();
+        inode.modifiedNanos = inode.createdNanos;
+        inode.accessedNanos = inode.createdNanos;
+        add(at, inode);
+        return inode;
+    }
+
+    /** Gives a file another name. */
+    public void link(Inode inode, Location at) throws ErrnoException {
+        Errno.EPERM.raiseIf(inode instanceof Directory && at.inode() == null);
+        add(at, inode);
+    }
+
+    private void add(Location at, Inode inode) throws ErrnoException {
+        Errno.EEXIST.raiseIf(at.inode() != null);
+        at.requireChangeable();
+        beforeWrite(true);
+        rename(null, at, inode);
+    }
+
+    /** Removes a name. */
+    public void remove(Location at, boolean isDirectory) throws ErrnoException {
+        Inode inode = at.existing();
+        at.requireChangeable();
+        requireRemovable(inode, isDirectory);
+        beforeWrite(false);
+        rename(at, null, inode);
+    }
+
+    private static void requireRemovable(Inode inode, boolean asDirectory) throws ErrnoException {
+        if (inode instanceof Directory directory) {
+            Errno.EISDIR.raiseIf(!asDirectory);
+            Errno.ENOTEMPTY.raiseIf(!directory.names().isEmpty());
+        } else {
+            Errno.ENOTDIR.raiseIf(asDirectory);
+        }
+    }
+
+    /** Moves a file, and replaces the one that has the new name. */
+    public void move(Location from, Location to) throws ErrnoException {
+        Inode inode = from.existing();
+        Errno.EINVAL.raiseIf(to.directory().isWithin(inode));
+        Errno.ENOTEMPTY.raiseIf(from.directory().isWithin(to.inode()));
+        if (inode != to.inode()) {
+            from.requireChangeable();
+            to.requireChangeable();
+            if (to.inode() != null) {
+                requireRemovable(to.inode(), inode instanceof Directory);
+            }
+            beforeWrite(false);
+            rename(from, to, inode);
+        }
+    }
+
+    /** Takes one name from a file and gives it another, atomically. Either name may be null. */
+    private void rename(Location from, Location to, Inode inode) {
+        List<Location> places = Stream.of(from, to).filter(Objects::nonNull).toList();
+        List<Inode> concerned = new ArrayList<>(List.of(inode));
+        for (Location place : places) {
+            concerned.add(place.directory());
+            place.directory().set(place.name(), place == to ? inode : null);
+            place.directory().modifiedNanos = host.clock.getAsLong();
+            place.directory().tellWatchers(
+                    place == to ? StandardWatchEventKinds.ENTRY_CREATE : StandardWatchEventKinds.ENTRY_DELETE,
+                    place.name());
+        }
+        if (inode instanceof Directory directory && to == null) {
+            directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");
+        }
+        writeBack.renamed(concerned, () -> places.forEach(place -> place.directory().set(place.name(), place.inode())));
+        host.disk.done(DiskPoint.Operation.WRITE);
+    }
+
+    /** Throws if a fault makes the next change fail. */
+    void beforeWrite(boolean needsSpace) throws ErrnoException {
+        changed = true;
+        host.disk.changesFiles();
+        Errno.ENOSPC.raiseIf(needsSpace && freeBytes() == 0);
+        Errno.EIO.raiseIf(host.disk.fails(DiskError.WRITE));
+    }
+
+    /** Returns the free space. Only a fault changes it. */
+    public long freeBytes() {
+        return host.disk.isDue(DiskError.FULL) ? 0 : TOTAL_BYTES / 2;
+    }
+
+    // ---- mapped files ----
+
+    /** Returns native memory that lasts until the end of the execution. */
+    MappedMemory reserve(RegularFile file, long bytes) {
+        mappedFiles.add(file);
+        memories.add(MappedMemory.reserve(bytes));
+        return memories.get(memories.size() - 1);
+    }
+
+    /** Forces the file that is mapped at an address, if there is one. */
+    public void forceMapped(long address) throws ErrnoException {
+        for (int i = 0; i < memories.size(); i++) {
+            if (memories.get(i).contains(address)) {
+                force(mappedFiles.get(i));
+            }
+        }
+    }
+
+    /** Returns true if a file is mapped at an address. */
+    public boolean maps(long address) {
+        return memories.stream().anyMatch(memory -> memory.contains(address));
+    }
+
+    // ---- durability ----
+
+    void force(Inode inode) throws ErrnoException {
+        beforeWrite(false);
+        writeBack.force(inode);
+        host.disk.done(DiskPoint.Operation.SYNC);
+    }
+
+    /** Loses some of the changes that were not forced. */
+    public void losePower(long draw) {
+        writeBack.losePower(draw);
+    }
+
+    /** Gives back the native memory. The file system must not be used any more. */
+    public void discard() {
+        MappedMemory.release(memories);
+    }
+}

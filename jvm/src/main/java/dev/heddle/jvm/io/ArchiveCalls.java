@@ -1,0 +1,41 @@
+package dev.heddle.jvm.io;
+
+import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Memory;
+import java.io.File;
+import java.net.JarURLConnection;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Keeps simulated archives out of the JDK's caches of open archives. A later process would otherwise get a descriptor
+ * that has been closed, or the file of another machine.
+ */
+public final class ArchiveCalls {
+    private static final long FILE = Memory.offset(Unix.type("java.util.zip.ZipFile$Source$Key"), "file");
+
+    private ArchiveCalls() {}
+
+    public static boolean isKeyOfSimulated(Object key) {
+        return Descriptors.usesFiles()
+                && Descriptors.readsSimulated(((File) Memory.UNSAFE.getReference(key, FILE)).getPath());
+    }
+
+    @Intercept.Body(value = "java.util.zip.ZipFile$Source$Key.equals", when = "isKeyOfSimulated")
+    public static boolean isSameKey(Object key, Object other) {
+        return key == other;
+    }
+
+    @Intercept.BeforeBody("sun.net.www.protocol.jar.JarURLConnection.connect")
+    public static void beforeConnect(Object connection) {
+        if (Descriptors.usesFiles() && connection instanceof JarURLConnection jar && jar.getUseCaches()
+                && Descriptors.readsSimulated(
+                        URLDecoder.decode(jar.getJarFileURL().getPath().replace("+", "%2B"), StandardCharsets.UTF_8))) {
+            try {
+                jar.setUseCaches(false);
+            } catch (IllegalStateException connected) {
+                // The archive has been opened already.
+            }
+        }
+    }
+}

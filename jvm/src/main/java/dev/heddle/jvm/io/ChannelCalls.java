@@ -1,0 +1,243 @@
+package dev.heddle.jvm.io;
+
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.files.ErrnoException;
+import dev.heddle.jvm.files.MappedMemory;
+import dev.heddle.jvm.files.NativeBytes;
+import dev.heddle.jvm.files.OpenFile;
+import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Memory;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The system calls behind {@link FileChannel} and {@link MappedByteBuffer}. */
+public final class ChannelCalls {
+    /** The result by which a shortcut of the kernel tells the JDK to copy the bytes itself. */
+    static final int UNSUPPORTED_CASE = -6;
+
+    /** The class of these methods up to Java 19, and from Java 20 on. */
+    private static final String OLD = "sun.nio.ch.FileDispatcherImpl.";
+    private static final String NEW = "|sun.nio.ch.UnixFileDispatcherImpl.";
+
+    private static final String CHANNEL = "sun.nio.ch.FileChannelImpl.";
+    private static final String MAPPING = "java.nio.MappedMemoryUtils.";
+
+    /** The modes of a mapping, by the JDK's numbers for them. */
+    private static final List<FileChannel.MapMode> MODES =
+            List.of(FileChannel.MapMode.READ_ONLY, FileChannel.MapMode.READ_WRITE, FileChannel.MapMode.PRIVATE);
+
+    private static final long DESCRIPTOR = Memory.offset(Unix.type("sun.nio.ch.FileChannelImpl"), "fd");
+
+    private ChannelCalls() {}
+
+    public static boolean isSimulated(FileDescriptor descriptor) {
+        return Descriptors.isSimulated(Descriptors.number(descriptor));
+    }
+
+    private static OpenFile file(FileDescriptor descriptor) throws ErrnoException {
+        return Descriptors.file(Descriptors.number(descriptor));
+    }
+
+    // ---- reading and writing ----
+
+    @Intercept.Native(value = OLD + "read0" + NEW + "read0", when = "isSimulated")
+    public static int read(FileDescriptor from, long address, int length) throws IOException {
+        return Unix.transfer(() -> Descriptors.read(Descriptors.number(from), NativeBytes.at(address, length)));
+    }
+
+    @Intercept.Native(value = OLD + "pread0" + NEW + "pread0", when = "isSimulated")
+    public static int readAt(FileDescriptor from, long address, int length, long position) throws IOException {
+        return Descriptors.isDevice(Descriptors.number(from))
+                ? read(from, address, length)
+                : Unix.transfer(() -> file(from).read(position, NativeBytes.at(address, length)));
+    }
+
+    @Intercept.Native(value = OLD + "write0" + NEW + "write0", when = "isSimulated")
+    public static int write(FileDescriptor to, long address, int length) throws IOException {
+        return Unix.transfer(() -> Descriptors.write(Descriptors.number(to), NativeBytes.at(address, length)));
+    }
+
+    @Intercept.Native(value = OLD + "pwrite0" + NEW + "pwrite0", when = "isSimulated")
+    public static int writeAt(FileDescriptor to, long address, int length, long position) throws IOException {
+        return Descriptors.isDevice(Descriptors.number(to))
+                ? length
+                : Unix.transfer(() -> file(to).write(position, NativeBytes.at(address, length)));
+    }
+
+    @Intercept.Native(value = OLD + "readv0" + NEW + "readv0", when = "isSimulated")
+    public static long scatter(FileDescriptor from, long vector, int count) throws IOException {
+        long total = 0;
+        for (ByteBuffer part : parts(vector, count)) {
+            total += Math.max(0, Unix.transfer(() -> Descriptors.read(Descriptors.number(from), part)));
+        }
+        return total == 0 ? -1 : total;
+    }
+
+    @Intercept.Native(value = OLD + "writev0" + NEW + "writev0", when = "isSimulated")
+    public static long gather(FileDescriptor to, long vector, int count) throws IOException {
+        List<ByteBuffer> parts = parts(vector, count);
+        ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(ByteBuffer::remaining).sum());
+        parts.forEach(all::put);
+        return Unix.transfer(() -> Descriptors.write(Descriptors.number(to), all.flip()));
+    }
+
+    /** Returns the buffers of an array of {@code struct iovec}, each of which is an address and a length. */
+    private static List<ByteBuffer> parts(long vector, int count) {
+        ByteBuffer entries = NativeBytes.at(vector, count * 2 * Long.BYTES).order(ByteOrder.nativeOrder());
+        List<ByteBuffer> parts = new ArrayList<>();
+        while (entries.hasRemaining()) {
+            parts.add(NativeBytes.at(entries.getLong(), (int) entries.getLong()));
+        }
+        return parts;
+    }
+
+    public static boolean isInSimulation() {
+        return Instructions.isSimulated();
+    }
+
+    @Intercept.Native(value = {CHANNEL + "transferTo0?", OLD + "transferTo0?", OLD + "transferFrom0?"},
+            when = "isInSimulation")
+    public static long transferInKernel() {
+        return UNSUPPORTED_CASE;
+    }
+
+    @Intercept.Native(value = OLD + "force0" + NEW + "force0", when = "isSimulated")
+    public static int force(FileDescriptor descriptor) throws IOException {
+        Unix.change(() -> file(descriptor).force());
+        return 0;
+    }
+
+    // ---- position and size ----
+
+    /** @param position negative to leave the position as it is */
+    @Intercept.Native(value = OLD + "seek0" + NEW + "seek0", when = "isSimulated")
+    public static long seek(FileDescriptor descriptor, long position) throws IOException {
+        OpenFile file = Unix.transfer(() -> file(descriptor));
+        file.position = position < 0 ? file.position : position;
+        return file.position;
+    }
+
+    @Intercept.Native(value = OLD + "size0" + NEW + "size0", when = "isSimulated")
+    public static long size(FileDescriptor descriptor) throws IOException {
+        return Unix.transfer(() -> file(descriptor).size());
+    }
+
+    @Intercept.Native(value = OLD + "truncate0" + NEW + "truncate0", when = "isSimulated")
+    public static int resize(FileDescriptor descriptor, long size) throws IOException {
+        Unix.change(() -> file(descriptor).resize(size));
+        return 0;
+    }
+
+    @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.available0?", when = "isSimulated")
+    public static int available(FileDescriptor descriptor) throws IOException {
+        return StreamCalls.available(descriptor);
+    }
+
+    @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.isOther0?", when = "isSimulated")
+    public static boolean isDevice(FileDescriptor descriptor) {
+        return Descriptors.isDevice(Descriptors.number(descriptor));
+    }
+
+    /** Returns the alignment that direct I/O needs. Such writes are not durable either until they are forced. */
+    @Intercept.Native(value = OLD + "setDirect0" + NEW + "setDirect0", when = "isSimulated")
+    public static int useDirectIo() {
+        return 4096;
+    }
+
+    // ---- locks: a machine runs one process at a time, so only the JDK's check within a process can fail ----
+
+    @Intercept.Native(value = OLD + "lock0" + NEW + "lock0", when = "isSimulated")
+    public static int lock() {
+        return 0;
+    }
+
+    @Intercept.Native(value = OLD + "release0" + NEW + "release0", when = "isSimulated")
+    public static void unlock() {
+        // The JDK has removed the lock from its table.
+    }
+
+    @Intercept.Read("sun.nio.ch.FileLockTable.lockMap")
+    public static Object locksOfProcess(Object real) {
+        return Descriptors.usesFiles()
+                ? Carrier.current().fileOwner().singleton(FileLock.class, ConcurrentHashMap::new)
+                : real;
+    }
+
+    public static boolean identifiesSimulated(Object first, Object second) {
+        return isSimulated((FileDescriptor) (first instanceof FileDescriptor ? first : second));
+    }
+
+    /** Fills a key of the table of locks. Newer JDKs pass the descriptor and an array instead of the key. */
+    @Intercept.Native(value = "sun.nio.ch.FileKey.init", when = "identifiesSimulated")
+    public static void identify(Object first, Object second) throws IOException {
+        FileDescriptor descriptor = (FileDescriptor) (first instanceof FileDescriptor ? first : second);
+        long inode = Unix.transfer(() -> file(descriptor).location().inode().number());
+        if (second instanceof long[] deviceAndInode) {
+            deviceAndInode[1] = inode;
+        } else {
+            AttributeCalls.setLong(first, "st_ino", inode);
+        }
+    }
+
+    // ---- mapping ----
+
+    public static boolean hasSimulatedFile(Object channel) {
+        return isSimulated((FileDescriptor) Memory.UNSAFE.getReference(channel, DESCRIPTOR));
+    }
+
+    @Intercept.Native(value = CHANNEL + "map0?", when = "hasSimulatedFile")
+    public static long mapChannel(Object channel, int mode, long position, long length) throws IOException {
+        return map((FileDescriptor) Memory.UNSAFE.getReference(channel, DESCRIPTOR), mode, position, length);
+    }
+
+    @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.map0?", when = "isSimulated")
+    public static long map(FileDescriptor descriptor, int mode, long position, long length) throws IOException {
+        return Unix.transfer(() -> file(descriptor).map(position, length, MODES.get(mode)));
+    }
+
+    public static boolean beginsMapping(long address) {
+        return MappedMemory.isSimulated(address);
+    }
+
+    /** Keeps the memory, which belongs to the file until the execution ends. */
+    @Intercept.Native(value = CHANNEL + "unmap0" + NEW + "unmap0", when = "beginsMapping")
+    public static int unmap() {
+        return 0;
+    }
+
+    public static boolean isMapped(long address) {
+        return Descriptors.usesFiles() && Descriptors.files().maps(address);
+    }
+
+    public static boolean forcesMapped(FileDescriptor descriptor, long address) {
+        return isMapped(address);
+    }
+
+    @Intercept.Body(value = MAPPING + "force", when = "forcesMapped")
+    public static void forceMapped(FileDescriptor descriptor, long address) {
+        try {
+            Unix.change(() -> Descriptors.files().forceMapped(address));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Intercept.Body(value = MAPPING + "isLoaded", when = "isMapped")
+    public static boolean isLoaded() {
+        return true;
+    }
+
+    @Intercept.Body(value = {MAPPING + "load", MAPPING + "unload"}, when = "isMapped")
+    public static void advise() {
+        // The pages are always in memory.
+    }
+}

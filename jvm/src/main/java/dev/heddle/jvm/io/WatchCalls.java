@@ -1,0 +1,60 @@
+package dev.heddle.jvm.io;
+
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.files.Directory;
+import dev.heddle.jvm.files.SimulatedWatchService;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives a process watch services for its own files. */
+public final class WatchCalls {
+    private WatchCalls() {}
+
+    public static boolean usesFiles() {
+        return Descriptors.usesFiles();
+    }
+
+    @Intercept.Body(value = "sun.nio.fs.LinuxFileSystem.newWatchService|sun.nio.fs.BsdFileSystem.newWatchService",
+            when = "usesFiles")
+    public static WatchService newWatchService() {
+        Carrier.current().dependsOnProcess();
+        SimulatedWatchService service = new SimulatedWatchService();
+        Carrier.current().fileOwner().resource(OfProcess.class, OfProcess::new).services.add(service);
+        return service;
+    }
+
+    public static boolean isSimulated(Object path, WatchService service) {
+        return service instanceof SimulatedWatchService;
+    }
+
+    @Intercept.Body(value = "sun.nio.fs.UnixPath.register", when = "isSimulated")
+    public static WatchKey register(Object path, WatchService service, WatchEvent.Kind<?>[] kinds) throws IOException {
+        Path folder = (Path) path;
+        if (!Files.readAttributes(folder, BasicFileAttributes.class).isDirectory()) {
+            throw new NotDirectoryException(folder.toString());
+        }
+        Directory directory =
+                Unix.transfer(() -> Descriptors.files().locate(folder.toAbsolutePath().toString(), true).asDirectory());
+        return ((SimulatedWatchService) service).register(folder, directory, List.of(kinds));
+    }
+
+    /** The watch services that a process has created. */
+    private static final class OfProcess implements SimulatedProcess.Resource {
+        final List<SimulatedWatchService> services = new ArrayList<>();
+
+        @Override
+        public void release() {
+            services.forEach(SimulatedWatchService::abandon);
+        }
+    }
+}

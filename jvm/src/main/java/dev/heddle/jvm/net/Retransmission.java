@@ -1,0 +1,63 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.world.Port;
+import java.util.concurrent.TimeUnit;
+
+/** The attempts of one end of a connection to reach a machine that has lost power. The defaults are those of Linux. */
+final class Retransmission {
+    /** The attempts to connect ({@code tcp_syn_retries}), and to deliver data ({@code tcp_retries2}). */
+    static final Plan CONNECT = new Plan(1, 64, 127);
+    static final Plan DATA = new Plan(1, 120, 925);
+
+    /**
+     * The times of the attempts. Each pause is twice as long as the last, up to a limit.
+     *
+     * @param giveUpSeconds the time at which the connection fails
+     */
+    record Plan(long firstPauseSeconds, long longestPauseSeconds, long giveUpSeconds) {}
+
+    private final Connection connection;
+    private final Port port;
+    private Plan plan;
+    private Timer next;
+
+    Retransmission(Connection connection, Port port) {
+        this.connection = connection;
+        this.port = port;
+    }
+
+    /**
+     * Begins the attempts, unless others are under way. Data replaces keep-alive probes.
+     *
+     * @param wanted null to make no attempts
+     */
+    void begin(Plan wanted) {
+        if (wanted != null && (plan == null || wanted == DATA && plan != DATA)) {
+            if (next != null) {
+                port.cancel(next);
+            }
+            plan = wanted;
+            pause(0, plan.firstPauseSeconds);
+        }
+    }
+
+    private void pause(long waitedSeconds, long seconds) {
+        long total = Math.min(waitedSeconds + seconds, plan.giveUpSeconds);
+        long dueNanos = port.nowNanos() + TimeUnit.SECONDS.toNanos(total - waitedSeconds);
+        next = new EnvironmentTimer(connection.node(), "tcp-retransmission", dueNanos, () -> {
+            if (connection.isOver()) {
+                return;
+            } else if (!Segment.isOff(connection.peerNode)) {
+                plan = null;
+                connection.probe();
+            } else if (total == plan.giveUpSeconds) {
+                connection.abort();
+            } else {
+                pause(total, Math.min(2 * seconds, plan.longestPauseSeconds));
+            }
+        });
+        port.arm(next);
+    }
+}

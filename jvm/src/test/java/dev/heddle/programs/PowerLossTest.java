@@ -1,0 +1,194 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import dev.heddle.jvm.testing.Simulation.Program;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import jdk.net.ExtendedSocketOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** What a killed process and a loss of power leave of files and connections. */
+@ExtendWith(Rewritten.class)
+class PowerLossTest {
+    private static final String KILL = "at 1s crash n1";
+    private static final String POWER_LOSS = KILL + " with power loss";
+    private static final Path FILE = Path.of("/data/file");
+
+    /** Returns all that the next process may find in the folder, after the first one has run a program. */
+    private static Set<String> leftBy(String crash, Program first) {
+        return new Simulation(() -> {
+            if (SimulatedProcess.current().node().incarnation() == 1) {
+                force(Files.createDirectories(FILE.getParent()));
+                first.run();
+                return;
+            }
+            List<String> files = new ArrayList<>();
+            for (String name : new TreeSet<>(List.of(FILE.getParent().toFile().list()))) {
+                // Each run of equal bytes is shown as one letter.
+                files.add(name + "=" + Files.readString(FILE.resolveSibling(name)).replaceAll("(.)\\1*+", "$1"));
+            }
+            note(files);
+        }).with(crash, "at 200s recover n1").distinctStories(80);
+    }
+
+    private static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    @Test
+    void aKilledProcessLosesNothing() {
+        assertEquals(Set.of("[file=a]"), leftBy(KILL, () -> Files.writeString(FILE, "a")));
+    }
+
+    @Test
+    void aFileThatWasNotForcedMayBeEmptyOrMissing() {
+        assertEquals(Set.of("[]", "[file=]", "[file=a]"), leftBy(POWER_LOSS, () -> Files.writeString(FILE, "a")));
+    }
+
+    @Test
+    void forcedAndOldFilesStay() {
+        assertEquals(Set.of("[file=a]"), leftBy(POWER_LOSS, () -> force(Files.writeString(FILE, "a"))));
+        assertEquals(Set.of("[file=a]"),
+                leftBy(POWER_LOSS, () -> Files.writeString(FILE, "a", CREATE, StandardOpenOption.DSYNC)));
+        assertEquals(Set.of("[file=a]"),
+                leftBy("at 100s crash n1 with power loss", () -> Files.writeString(FILE, "a")));
+    }
+
+    @Test
+    void anAppendIsTornAtASector() {
+        assertEquals(Set.of("[file=a]", "[file=ab]", "[file=abc]"), leftBy(POWER_LOSS, () -> {
+            force(Files.writeString(FILE, "a".repeat(512)));
+            Files.writeString(FILE, "b".repeat(512) + "c".repeat(512), StandardOpenOption.APPEND);
+        }));
+    }
+
+    @Test
+    void overwrittenSectorsSurviveInAnyOrder() {
+        assertEquals(Set.of("[file=a]", "[file=ab]", "[file=ba]", "[file=b]"), leftBy(POWER_LOSS, () -> {
+            force(Files.writeString(FILE, "a".repeat(1024)));
+            Files.writeString(FILE, "b".repeat(1024), WRITE);
+        }));
+    }
+
+    @Test
+    void aRenameNeedsItsFolderForced() {
+        Program replace = () -> {
+            force(Files.writeString(FILE, "a"));
+            force(Files.writeString(FILE.resolveSibling("next"), "b"));
+            Files.move(FILE.resolveSibling("next"), FILE, StandardCopyOption.ATOMIC_MOVE);
+        };
+        assertEquals(Set.of("[file=a, next=b]", "[file=b]"), leftBy(POWER_LOSS, replace));
+        assertEquals(Set.of("[file=b]"), leftBy(POWER_LOSS, () -> {
+            replace.run();
+            force(FILE.getParent());
+        }));
+    }
+
+    @Test
+    void aMappedBufferKeepsWhatWasForced() {
+        assertEquals(Set.of("[file=a]", "[file=b]"), leftBy(POWER_LOSS, () -> {
+            MappedByteBuffer mapped =
+                    FileChannel.open(FILE, CREATE, READ, WRITE).map(FileChannel.MapMode.READ_WRITE, 0, 1);
+            mapped.put(0, (byte) 'a');
+            mapped.force();
+            mapped.put(0, (byte) 'b');
+        }));
+    }
+
+    @Test
+    void aCrashReleasesLocks() {
+        assertEquals("true\ntrue", new Simulation(() -> note(FileChannel.open(Path.of("lock"), CREATE, WRITE).tryLock()
+                .isValid())).with(KILL, "at 2s recover n1").story());
+    }
+
+    @Test
+    void theDiskFailsOrIsFull() {
+        Program write = () -> {
+            Files.createDirectory(FILE.getParent());
+            Thread.sleep(2_000);
+            note(assertThrows(IOException.class, () -> Files.writeString(FILE, "a")).getMessage());
+        };
+        assertEquals("/data/file: Input/output error (injected by Heddle)",
+                new Simulation(write).with("at 1s storage-error n1 write").story());
+        assertEquals("/data/file: No space left on device (injected by Heddle)",
+                new Simulation(write).with("at 1s storage-error n1 full").story());
+    }
+
+    // ---- connections ----
+
+    private interface Client {
+        void use(Socket socket) throws Exception;
+    }
+
+    /** Returns the story of n2, which uses a connection to n1 and then waits for bytes. */
+    private static String client(Client client, String... schedule) {
+        return new Simulation(2, () -> {
+            if (SimulatedProcess.current().node().index() == 0) {
+                new ServerSocket(80).accept();
+                return;
+            }
+            Thread.sleep(100);
+            try (Socket socket = new Socket("n1", 80)) {
+                client.use(socket);
+                socket.getInputStream().read();
+            } catch (SocketException e) {
+                noteTime("failed");
+            }
+        }).with(schedule).story();
+    }
+
+    private static void writeLater(Socket socket) throws Exception {
+        Thread.sleep(2_000);
+        socket.getOutputStream().write(1);
+    }
+
+    @Test
+    void aKilledProcessResetsItsConnections() {
+        assertEquals("failed at 1s", client(socket -> {}, KILL));
+    }
+
+    @Test
+    void aLossOfPowerIsSilent() {
+        assertEquals("", client(socket -> {}, POWER_LOSS, "at 10s recover n1"));
+    }
+
+    @Test
+    void newBytesAreAnsweredWithAResetOnceTheMachineIsBack() {
+        assertEquals("failed at 17s", client(PowerLossTest::writeLater, POWER_LOSS, "at 10s recover n1"));
+    }
+
+    @Test
+    void keepAliveNoticesTheSilence() {
+        assertEquals("failed at 81s", client(socket -> {
+            socket.setKeepAlive(true);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 60);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 10);
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 2);
+        }, POWER_LOSS));
+    }
+}
