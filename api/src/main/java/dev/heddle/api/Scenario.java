@@ -13,6 +13,7 @@ import dev.heddle.harness.strategy.Limits;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.invariants.GeneralInvariants;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -260,6 +261,19 @@ public final class Scenario {
             throw new IllegalArgumentException("runsFor must lie between 1 ms and 365 days, was " + time);
         }
         definition.limits = Limits.ofTime(time);
+        return this;
+    }
+
+    /**
+     * Sets the time that the wall clocks show when an execution begins; 2026-01-01T00:00:00Z by default.
+     *
+     * @throws IllegalArgumentException unless the time lies between the years 1970 and 2200
+     */
+    public Scenario beginsAt(Instant date) {
+        if (date.isBefore(Instant.EPOCH) || date.isAfter(Instant.parse("2200-01-01T00:00:00Z"))) {
+            throw new IllegalArgumentException("beginsAt must lie between the years 1970 and 2200, was " + date);
+        }
+        definition.date = date;
         return this;
     }
 

@@ -1,6 +1,9 @@
 package dev.heddle.api;
 
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.jvm.SimulatedJvm;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /**
  * The states of all nodes after a step, as a property reads them. A violation shows the values that were read. Reading
@@ -28,4 +31,16 @@ public interface States {
 
     /** Returns the answers of a type that clients have received so far, the oldest first. */
     <T> List<T> answers(Class<T> type);
+
+    /**
+     * Returns the result of code that reads the simulated files of a node, such as {@code () -> Files.readString(path)}.
+     * Elsewhere, a property sees the real files. The search ends if the code throws.
+     */
+    default <T> T withFilesOf(String node, Callable<T> code) {
+        try {
+            return SimulatedJvm.withFilesOf(node, code);
+        } catch (Exception e) {
+            throw HookError.threw("withFilesOf(\"" + node + "\")", e);
+        }
+    }
 }

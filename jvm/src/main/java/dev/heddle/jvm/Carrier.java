@@ -1,5 +1,7 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Endpoint;
+
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.log.ApplicationLog;
@@ -35,6 +37,9 @@ public final class Carrier {
     SimulatedThread beforeInitializers;
     /** The initializer that the thread is running for one process, or null. */
     Initialization initialization;
+
+    /** The process whose files an observer has asked to see, or null. */
+    SimulatedProcess visited;
 
     private record Entry(Carrier carrier, Entry next) {}
 
@@ -72,7 +77,7 @@ public final class Carrier {
         if (initializers > 0) {
             return beforeInitializers == null ? null : jvm.background();
         }
-        return running != null || initialization != null && process().node() != null ? process() : null;
+        return running != null || initialization != null && process().node() != null ? process() : visited;
     }
 
     /** Records that the running code has read something that differs between processes. */
@@ -167,6 +172,22 @@ public final class Carrier {
             return error;
         }
         return HookError.wrong("the scenario", what + Frames.caller() + "; " + remedy);
+    }
+
+    /**
+     * Records a call that fails as it would in a locked-down container, so that a library can fall back. Must be called
+     * in a simulation.
+     *
+     * @param what the attempt, such as "started the program git"
+     * @return the message of the exception that the caller has to throw
+     */
+    public static String deny(String what, String remedy) {
+        Carrier carrier = current();
+        carrier.dependsOnProcess();
+        Endpoint owner = SimulatedThread.currentOwner();
+        String line = (owner == null ? "setup" : owner.name()) + " " + what + Frames.caller();
+        carrier.process().denied(new UncontrolledBehavior(line, remedy, new IllegalStateException(line)));
+        return "Operation not permitted " + UncontrolledBehavior.REFUSED;
     }
 
     /** Loads a class {@link #outside} of the simulation. Needs no lambda, for which the JVM would load classes. */

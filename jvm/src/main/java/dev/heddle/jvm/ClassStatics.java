@@ -1,10 +1,16 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.jvm.rewriting.EnumConstants;
+import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -26,7 +32,14 @@ final class ClassStatics {
     /** The state for a class that is first used outside of a simulation. */
     private static final StaticState OUTSIDE = new StaticState();
 
+    /** The constants of an enum that each process constructs; otherwise empty. */
+    final List<Object> constants;
+
     private final Class<?> type;
+    private final List<Variable> variables;
+
+    /** The fields of interfaces that code has read through this type, by their names. */
+    private final Map<String, Variable.OfInterface> interfaceFields = new ConcurrentHashMap<>();
     /** The nearest superclass whose static fields belong to a process, or null. */
     private final ClassStatics parent;
     /** Null if the class itself has no static fields that belong to a process. */
@@ -55,6 +68,8 @@ final class ClassStatics {
                 : method(StaticFields.SAVE, MethodType.methodType(Object[].class));
         load = save == null ? null : method(StaticFields.LOAD, MethodType.methodType(void.class, Object[].class));
         initializer = save == null ? null : method(StaticFields.INITIALIZE, MethodType.methodType(void.class));
+        constants = save != null && type.isEnum() ? allocateConstants() : List.of();
+        variables = save == null ? List.of() : Variable.of(type, constants);
         defaults = save == null ? null : save();
         constant = save == null;
     }
@@ -71,6 +86,30 @@ final class ClassStatics {
             return lookup.revealDirect(method).getDeclaringClass() == type ? method : null;
         } catch (NoSuchMethodException | IllegalAccessException absent) {
             return null;
+        }
+    }
+
+    private List<Object> allocateConstants() {
+        try {
+            return Stream.of((Class<?>[]) method(EnumConstants.CLASSES, MethodType.methodType(Class[].class)).invoke())
+                    .map(Memory.UNSAFE::allocateInstance).toList();
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    /** Returns a field that this interface declares, or that this type inherits from an interface. */
+    Variable.OfInterface interfaceField(String name) {
+        Variable.OfInterface known = interfaceFields.get(name);
+        return known != null ? known : SimulatedJvm.outside(() -> interfaceFields.computeIfAbsent(name, this::lookUp));
+    }
+
+    private Variable.OfInterface lookUp(String name) {
+        try {
+            return of(type.getField(name).getDeclaringClass()).variables.stream().map(Variable.OfInterface.class::cast)
+                    .filter(variable -> variable.field.getName().equals(name)).findFirst().orElseThrow();
+        } catch (NoSuchFieldException e) {
+            throw new NoSuchFieldError(name);
         }
     }
 
@@ -187,13 +226,19 @@ final class ClassStatics {
         activate(own);
         own.initial = save();
         mutable = mutable || hasLockOfNode(own)
-                || !SimulatedJvm.outside(() -> areFinal() && Constants.freeze(own.initial, own));
+                || !SimulatedJvm.outside(() -> areFinal() && Constants.freeze(withoutTables(own.initial), own));
         constant = watched && !mutable && !own.dependsOnProcess && !varies;
         varies |= own.dependsOnProcess;
         Initialization defined = own.state.defined == null ? null : own.state.defined.classes.get(this);
         if (!constant && defined != null && defined.initial != null) {
             load(assigned(defined, own.initial.clone()));
         }
+    }
+
+    /** Leaves out the arrays that a compiler generates for an enum or a switch, which are never changed. */
+    private Object[] withoutTables(Object[] values) {
+        return Stream.of(values).filter(value -> !type.isSynthetic()
+                && !(type.isEnum() && value != null && value.getClass().getComponentType() == type)).toArray();
     }
 
     /** Returns true if a node's own JVM has created a plain object. As a constant, it would be a lock of all nodes. */
@@ -233,7 +278,12 @@ final class ClassStatics {
 
     private Object[] save() {
         try {
-            return (Object[]) save.invokeExact();
+            Object[] fields = (Object[]) save.invokeExact();
+            Object[] values = Arrays.copyOf(fields, fields.length + variables.size());
+            for (int i = 0; i < variables.size(); i++) {
+                values[fields.length + i] = variables.get(i).get();
+            }
+            return values;
         } catch (Throwable e) {
             throw unchecked(e);
         }
@@ -242,6 +292,9 @@ final class ClassStatics {
     private void load(Object[] values) {
         try {
             load.invokeExact(values);
+            for (int i = 0; i < variables.size(); i++) {
+                variables.get(i).set(values[values.length - variables.size() + i]);
+            }
         } catch (Throwable e) {
             throw unchecked(e);
         }

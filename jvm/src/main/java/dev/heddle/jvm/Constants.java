@@ -6,6 +6,7 @@ import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -83,6 +84,7 @@ final class Constants {
     }
 
     private static boolean isLogger(Object value) {
-        return Stream.of(value.getClass().getInterfaces()).anyMatch(type -> type.getName().equals("org.slf4j.Logger"));
+        return Proxy.isProxyClass(value.getClass()) && Stream.of(value.getClass().getInterfaces())
+                .anyMatch(type -> type.getName().equals("org.slf4j.Logger"));
     }
 }

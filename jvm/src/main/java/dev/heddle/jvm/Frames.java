@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ final class Frames {
                 .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null)
                 .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
                         + frame.getMethodName().replace(StaticFields.INITIALIZE, "<clinit>")
+                                .replace(EnumConstants.CONSTRUCT, "<init>")
                         + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
                 .toList();
     }

@@ -101,7 +101,7 @@ public final class IdentityHashes {
         return carrier != null && carrier.running == null;
     }
 
-    /** Gives a class that has just been defined a hash that follows from its name. */
+    /** Gives a class a hash that follows from its name, unless it has one. */
     public static void assignByName(Class<?> type) {
         assign(type, Mix64.mix(type.getName().hashCode()));
     }
@@ -124,6 +124,9 @@ public final class IdentityHashes {
         if (object instanceof Enum<?> constant) {
             assign(object, Mix64.mix(constant.name().hashCode()));
             return;
+        } else if (object instanceof Class<?> type) {
+            assignByName(type);
+            return;
         }
         Carrier carrier = Carrier.current();
         if (carrier == null) {
@@ -136,9 +139,7 @@ public final class IdentityHashes {
         carrier.running = null;
         try {
             Kind kind = KINDS.get(object.getClass());
-            if (object instanceof Class<?> type) {
-                assignByName(type);
-            } else if (always || kind.byIdentity()) {
+            if (always || kind.byIdentity()) {
                 assign(object, next(carrier, running == null ? jvm.observed : running.process, running, kind.name()));
             }
         } finally {

@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.thread.ExecutionThreads;
+import dev.heddle.jvm.rewriting.Memory;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -32,6 +33,42 @@ public final class Instructions {
         } else if (carrier.jvm.locks.holder(lock) != null) {
             throw new LockedStateException(carrier.jvm.locks.holder(lock));
         }
+    }
+
+    /**
+     * Returns the object that is locked in place of another. All processes share classes and the constants of enums, so
+     * each process has stand-ins for their locks.
+     */
+    public static Object lockOf(Object object) {
+        Carrier carrier = object instanceof Class || object instanceof Enum ? Carrier.current() : null;
+        if (carrier == null) {
+            return object;
+        }
+        Class<?> type = object instanceof Class<?> own ? own : object.getClass();
+        return type.getModule().isNamed() ? object : carrier.jvm.staticsOf(type, carrier.process()).lockOf(object);
+    }
+
+    /** Returns the object that becomes a constant of an enum; see {@link EnumConstants}. */
+    public static Object enumConstant(Class<?> type, int index) {
+        return ClassStatics.of(type).constants.get(index);
+    }
+
+    /** Does the work of the constructor of {@link Enum}. */
+    public static void nameConstant(Object constant, String name, int ordinal) {
+        Memory.UNSAFE.putReference(constant, Memory.offset(Enum.class, "name"), name);
+        Memory.UNSAFE.putInt(constant, Memory.offset(Enum.class, "ordinal"), ordinal);
+    }
+
+    /** @param type the interface that declares the field, or a type that inherits it */
+    public static Object readInterfaceField(Class<?> type, String name) {
+        Variable.OfInterface variable = ClassStatics.of(type).interfaceField(name);
+        useStatics(variable.field.getDeclaringClass());
+        return variable.get();
+    }
+
+    public static void writeInterfaceField(Object value, Class<?> type, String name) {
+        useStatics(type);
+        ClassStatics.of(type).interfaceField(name).set(value);
     }
 
     /** Called before a class is used whose static fields may belong to a process. */
@@ -94,7 +131,15 @@ public final class Instructions {
     public static void poll() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.spinning.poll(1);
+            thread.spinning.spend(Spinning.POLL_NANOS);
+        }
+    }
+
+    /** Called before the application reads the monotonic clock. */
+    public static void tick() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.process.tick();
         }
     }
 

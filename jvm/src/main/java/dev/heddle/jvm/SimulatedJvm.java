@@ -16,14 +16,20 @@ import dev.heddle.jvm.rewriting.Memory;
 import java.lang.invoke.MethodHandles;
 import java.sql.Driver;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /** The processes and threads of one world. Only one of their threads runs at any time. */
 public final class SimulatedJvm {
+    /** The time that wall clocks show when an execution begins, 2026-01-01, unless a scenario chooses another. */
+    private static final Instant DEFAULT_DATE = Instant.ofEpochSecond(1_767_225_600);
+
     final World world;
     final Port port;
     final ClassLoader loader;
@@ -36,6 +42,9 @@ public final class SimulatedJvm {
     SimulatedProcess observed;
     /** The number of threads that are preempted now. */
     int preempted;
+    /** The distance of all wall clocks from the engine's clock. */
+    long dateOffsetNanos;
+
     private boolean sharesDatabase;
     private Object attachment;
 
@@ -66,6 +75,7 @@ public final class SimulatedJvm {
         accesses = new SharedAccesses(world.preemptions());
         background = new SimulatedProcess(this, null, statics);
         observed = background;
+        beginAt(DEFAULT_DATE);
         PrintedText.capture();
         port.log().source(SimulatedThread::currentOwner);
     }
@@ -123,6 +133,11 @@ public final class SimulatedJvm {
     /** Returns an object of a class without running a constructor. */
     public static Object allocate(Class<?> type) {
         return Memory.UNSAFE.allocateInstance(type);
+    }
+
+    /** Sets the time that the wall clocks show when an execution begins. */
+    public void beginAt(Instant date) {
+        dateOffsetNanos = ChronoUnit.NANOS.between(Instant.EPOCH, date) - World.EPOCH_NANOS;
     }
 
     /** Returns the loader of the class path under test. */
@@ -236,6 +251,28 @@ public final class SimulatedJvm {
             code.run();
             return null;
         });
+    }
+
+    /**
+     * Runs code of an observer with the files of a node.
+     *
+     * @throws IllegalArgumentException if there is no such node
+     */
+    public static <T> T withFilesOf(String name, Callable<T> code) throws Exception {
+        Carrier carrier = Carrier.current();
+        Node node = carrier.jvm.world.node(name);
+        if (node == null) {
+            throw new IllegalArgumentException("unknown node '" + name + "'");
+        }
+        SimulatedProcess before = carrier.visited;
+        SimulatedProcess visitor = new SimulatedProcess(carrier.jvm, node, carrier.process().statics);
+        carrier.visited = visitor;
+        try {
+            return code.call();
+        } finally {
+            carrier.visited = before;
+            visitor.releaseResources();
+        }
     }
 
     /** Returns true while a job of a {@link Pool} waits without a timeout. */

@@ -33,16 +33,21 @@ public final class SimulatedMachine {
 
     /** Returns the time of the wall clock, in nanoseconds since 1970-01-01T00:00:00Z. */
     public long wallNanos() {
-        return node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos());
+        return jvm.dateOffsetNanos + (node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos()));
     }
 
     public SimulatedFileSystem files() {
         if (files == null) {
             SimulatedFileSystem.Host host = new SimulatedFileSystem.Host(
-                    node == null ? new NodeDisk() : node.disk(), this::wallNanos, SimulatedJvm::runOutside);
-            files = new SimulatedFileSystem(host, seed(), World.EPOCH_NANOS - INSTALLED_NANOS);
+                    this::disk, this::wallNanos, SimulatedJvm::runOutside);
+            files = new SimulatedFileSystem(host, seed(), World.EPOCH_NANOS + jvm.dateOffsetNanos - INSTALLED_NANOS);
         }
         return files;
+    }
+
+    /** Returns the node's disk for the node's own code, and a disk without faults for an observer. */
+    private NodeDisk disk() {
+        return node == null || !ThreadCalls.runsNode() ? new NodeDisk() : node.disk();
     }
 
     /** Called when the node has crashed. */

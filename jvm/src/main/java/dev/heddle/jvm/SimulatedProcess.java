@@ -37,6 +37,7 @@ public final class SimulatedProcess {
     Thread.UncaughtExceptionHandler defaultHandler;
     private ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
+    private Consumer<UncontrolledBehavior> onDenial = denial -> {};
     Consumer<Throwable> onCatch;
     Runnable onThreadEnd = () -> {};
     private final Set<String> expected = new HashSet<>();
@@ -47,6 +48,8 @@ public final class SimulatedProcess {
     private Object attachment;
     private boolean ended;
     private long draws;
+    private final long startNanos;
+    private long ticks;
 
     /** The reaction to a request of the application to end its JVM. */
     public interface ExitHandler {
@@ -63,6 +66,7 @@ public final class SimulatedProcess {
         this.jvm = jvm;
         this.node = node;
         this.statics = statics;
+        startNanos = jvm.port.nowNanos();
         incarnation = node == null ? 0 : node.incarnation();
     }
 
@@ -155,7 +159,7 @@ public final class SimulatedProcess {
     /**
      * Called when the running code has tried to reach a peer that the simulation does not have, such as a real
      * database. A node that is still starting may turn out to be that peer, so a process that {@link #runsAlone} is
-     * refused only after some time, and only if no fault has happened.
+     * {@linkplain Carrier#deny denied} only after some time, and only if no fault has happened.
      *
      * @param action the attempt, such as "connected to db:5432"
      * @param appeared returns true if the peer exists by now
@@ -163,14 +167,14 @@ public final class SimulatedProcess {
     public void expectPeer(String action, BooleanSupplier appeared) {
         String remedy = "add the peer to the scenario, as a process or a service; see docs/applications.md";
         if (!hasPeers()) {
-            throw Carrier.refusal(action, "put the connection behind an interface, and give the application an"
+            Carrier.deny(action, "put the connection behind an interface, and give the application an"
                     + " implementation that answers from memory");
         } else if (expected.add(action)) {
             String line = node.name() + " " + action + Frames.caller();
             UncontrolledBehavior behavior = new UncontrolledBehavior(line, remedy, new IllegalStateException(line));
             jvm.port.arm(new EnvironmentTimer(node, "peer-check", jvm.port.nowNanos() + PEER_NANOS, () -> {
                 if (jvm.port.faultFree() && !appeared.getAsBoolean()) {
-                    jvm.port.uncontrolled(behavior);
+                    denied(behavior);
                 }
             }));
         }
@@ -195,6 +199,16 @@ public final class SimulatedProcess {
      */
     public void onRefusal(Consumer<UncontrolledBehavior> handler) {
         onRefusal = handler;
+    }
+
+    /** Reports each call that has been {@linkplain Carrier#deny denied}. */
+    public void onDenial(Consumer<UncontrolledBehavior> listener) {
+        onDenial = listener;
+    }
+
+    void denied(UncontrolledBehavior denial) {
+        jvm.port.refused(denial);
+        onDenial.accept(denial);
     }
 
     /** Reports each exception that reaches a {@code finally} block, or a {@code catch} block for all exceptions. */
@@ -254,6 +268,21 @@ public final class SimulatedProcess {
             singletons.put(key, known);
         }
         return known;
+    }
+
+    /** Returns the virtual time since the start of the process, or 0 for the background process. */
+    public long uptimeNanos() {
+        return node == null ? 0 : jvm.port.nowNanos() - startNanos;
+    }
+
+    /** Adds one nanosecond to the monotonic clock, so that two readings by the application differ. */
+    void tick() {
+        ticks++;
+    }
+
+    /** Returns the time of {@link System#nanoTime}. */
+    public long monotonicNanos() {
+        return node == null ? jvm.port.nowNanos() : node.monotonicNanos(jvm.port.nowNanos()) + ticks;
     }
 
     /** Returns 64 random bits that are the same in every execution. They leave the node's generator as it is. */

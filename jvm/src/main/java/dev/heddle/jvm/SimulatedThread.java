@@ -255,7 +255,7 @@ public final class SimulatedThread {
 
     /** Records that the thread reads a clock, which it may do to wait. */
     public void readsClock() {
-        spinning.readsClock();
+        spinning.spend(Spinning.CLOCK_NANOS);
     }
 
     /** Returns true if the thread waits without a timeout. */

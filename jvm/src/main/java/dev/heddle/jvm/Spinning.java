@@ -6,26 +6,24 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets time pass for a thread that waits in a loop. Code takes no virtual time, so such a thread would otherwise keep
- * the clock and all other threads from going on.
+ * Charges a thread virtual time for the rounds of a loop, so that a loop which waits for the clock or for another
+ * thread ends by itself. The charges are at most ten times what the operations take on a real machine.
  */
 final class Spinning {
-    /** The number of polls after which the thread pauses. */
-    private static final int POLLS_PER_PAUSE = 10_000;
-    private static final int VISITS_IN_LOOP = 5;
-    /**
-     * A reading of the clock counts as this many polls. It counts as more in a loop that has paused several times,
-     * because such a loop probably waits for a deadline, and would otherwise need a million rounds for 100 ms.
-     */
-    private static final int CLOCK = 10;
-    private static final int CLOCK_IN_LONG_LOOP = 500;
-    private static final int LONG_LOOP_PAUSES = 3;
-    /** A call of {@code yield} counts as this many polls, so each call pauses the thread. */
-    static final int YIELD = POLLS_PER_PAUSE;
-    /** A pause lasts the time waited so far divided by this number, so a long wait needs few steps. */
+    /** The cost of an operation by which a loop may be looking for a change, and that of reading a clock. */
+    static final int POLL_NANOS = 50;
+    static final int CLOCK_NANOS = 200;
+
+    /** The charge at which a thread first pauses, and the pause of a thread that gives way. */
+    private static final long FIRST_PAUSE_NANOS = 500_000;
+    private static final long GIVE_WAY_NANOS = 100_000;
+
+    /** A pause lasts the time paused so far divided by this number, so a long wait needs few steps. */
     private static final int PRECISION = 100;
-    private static final long SHORT_NANOS = 100_000;
-    private static final long LONGEST_NANOS = 100_000_000;
+    private static final long LONGEST_PAUSE_NANOS = 100_000_000;
+
+    /** The charge after which a loop counts as waiting. Its pauses then grow faster than its charges. */
+    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * The virtual time after which the loop of a handler or task counts as endless. A thread of the application may
@@ -33,13 +31,20 @@ final class Spinning {
      */
     private static final long ENDLESS_SECONDS = 60;
 
+    private static final int VISITS_IN_LOOP = 5;
+
     private final SimulatedThread thread;
+
     /** The number of times that each stack was seen when a pause was due. */
     private final Map<List<String>, Integer> places = new HashMap<>();
-    private int polls;
-    private int pauses;
+
+    /** The charges since the last pause, and the sum at which the next pause is due. */
+    private long owedNanos;
+    private long dueNanos = FIRST_PAUSE_NANOS;
+
     private long pausedNanos;
     private boolean pausing;
+
     /** The thread's number of suspensions after its last pause. */
     private int suspensions;
 
@@ -48,8 +53,8 @@ final class Spinning {
     }
 
     void reset() {
-        polls = 0;
-        pauses = 0;
+        owedNanos = 0;
+        dueNanos = FIRST_PAUSE_NANOS;
         places.clear();
         pausedNanos = 0;
         suspensions = thread.suspensions;
@@ -59,22 +64,30 @@ final class Spinning {
         return pausing;
     }
 
-    /** Counts operations by which the thread may be looking for a change. */
-    void poll(int count) {
-        if (thread.carrier.initialization != null || thread.process.node() == null) {
-            return;
+    /** Charges the thread for an operation. */
+    void spend(int nanos) {
+        if (canPause() && (owedNanos += nanos) >= dueNanos) {
+            owedNanos = 0;
+            if (isInLoop()) {
+                pause(FIRST_PAUSE_NANOS);
+            }
+            dueNanos = pausedNanos < WAITING_NANOS ? nextPause(FIRST_PAUSE_NANOS) : FIRST_PAUSE_NANOS;
         }
+    }
+
+    /** Pauses a thread that says that it waits, as by {@link Thread#yield}. */
+    void giveWay() {
+        if (canPause()) {
+            pause(GIVE_WAY_NANOS);
+        }
+    }
+
+    private boolean canPause() {
         if (suspensions != thread.suspensions) {
             // The thread has waited for another reason since its last pause, so it is not spinning.
             reset();
         }
-        polls += count;
-        if (polls >= POLLS_PER_PAUSE) {
-            polls = 0;
-            if (count == YIELD || isInLoop()) {
-                pause();
-            }
-        }
+        return thread.carrier.initialization == null && thread.process.node() != null;
     }
 
     /**
@@ -86,21 +99,20 @@ final class Spinning {
                 >= VISITS_IN_LOOP;
     }
 
-    void readsClock() {
-        poll(pauses < LONG_LOOP_PAUSES || suspensions != thread.suspensions ? CLOCK : CLOCK_IN_LONG_LOOP);
+    private long nextPause(long shortestNanos) {
+        return Math.max(shortestNanos, Math.min(LONGEST_PAUSE_NANOS, pausedNanos / PRECISION));
     }
 
-    private void pause() {
+    private void pause(long shortestNanos) {
         if (thread.pool != null && TimeUnit.NANOSECONDS.toSeconds(pausedNanos) >= ENDLESS_SECONDS) {
             throw thread.refuse("has been running in a loop for " + ENDLESS_SECONDS + " s of virtual time",
                     "end the loop, or let it wait with a sleep, a lock or a queue", true);
         } else if (Frames.canBePreempted(thread)) {
-            long pauseNanos = Math.max(SHORT_NANOS, Math.min(LONGEST_NANOS, pausedNanos / PRECISION));
-            pauses++;
-            pausedNanos += pauseNanos;
+            long nanos = nextPause(shortestNanos);
+            pausedNanos += nanos;
             pausing = true;
             try {
-                thread.await(SimulatedThread.State.SLEEPING, pauseNanos);
+                thread.await(SimulatedThread.State.SLEEPING, nanos);
             } finally {
                 pausing = false;
             }

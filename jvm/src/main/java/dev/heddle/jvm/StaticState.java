@@ -29,6 +29,7 @@ public final class StaticState {
     private final Map<String, Integer> counters = new HashMap<>();
     private final Map<String, Object> values = new HashMap<>();
     private final Map<Object, Long> threadIds = new IdentityHashMap<>();
+    private final Map<Object, Object> locks = new IdentityHashMap<>();
     private Properties properties;
     private long observedDraws;
 
@@ -76,6 +77,11 @@ public final class StaticState {
     /** Returns the id of a thread or worker. Ids are given out in the order in which the application asks for them. */
     long threadId(Object thread) {
         return threadIds.computeIfAbsent(thread, unknown -> threadIds.size() + 2L);
+    }
+
+    /** Returns the stand-in for the lock of an object that all processes share. */
+    Object lockOf(Object shared) {
+        return locks.computeIfAbsent(shared, unknown -> new Object());
     }
 
     /** Returns the replacement of a static field of the JDK, and creates it on first use. */

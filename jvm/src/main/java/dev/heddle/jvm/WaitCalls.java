@@ -101,7 +101,8 @@ public final class WaitCalls {
     }
 
     @Intercept.Call("java.lang.Object.wait")
-    public static void await(Object lock, long millis, int nanos) throws InterruptedException {
+    public static void await(Object object, long millis, int nanos) throws InterruptedException {
+        Object lock = heldLock(object);
         SimulatedThread thread = SimulatedThread.current();
         if (thread == null || millis < 0 || nanos < 0 || !Thread.holdsLock(lock)) {
             lock.wait(millis, nanos);
@@ -116,15 +117,28 @@ public final class WaitCalls {
     }
 
     @Intercept.Call("java.lang.Object.notify")
-    public static void signal(Object lock) {
+    public static void signal(Object object) {
+        Object lock = heldLock(object);
         lock.notify();
         notifyWaiters(lock, false);
     }
 
     @Intercept.Call("java.lang.Object.notifyAll")
-    public static void signalAll(Object lock) {
+    public static void signalAll(Object object) {
+        Object lock = heldLock(object);
         lock.notifyAll();
         notifyWaiters(lock, true);
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.holdsLock", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static boolean holdsLock(Object object) {
+        return Thread.holdsLock(heldLock(object));
+    }
+
+    /** Returns the {@linkplain Instructions#lockOf stand-in} of an object, unless the object itself is locked. */
+    private static Object heldLock(Object object) {
+        Object standIn = Instructions.lockOf(object);
+        return standIn == object || Thread.holdsLock(object) ? object : standIn;
     }
 
     private static void notifyWaiters(Object lock, boolean all) {
@@ -174,7 +188,7 @@ public final class WaitCalls {
         if (thread == null) {
             Thread.yield();
         } else {
-            thread.spinning.poll(Spinning.YIELD);
+            thread.spinning.giveWay();
         }
     }
 

@@ -18,13 +18,7 @@ final class LastingState {
     }
 
     private static boolean isIn(Field field) {
-        Class<?> owner = field.getDeclaringClass();
-        Class<?> type = field.getType();
-        if (owner.isInterface() || Enum.class.isAssignableFrom(owner)) {
-            boolean immutable = type.isPrimitive() || type == String.class || type.isEnum();
-            return !field.isSynthetic() && !(immutable && Modifier.isFinal(field.getModifiers()));
-        }
         // A plain object may be a lock. The first scenario that uses it decides if all nodes share it.
-        return type == Object.class && Modifier.isStatic(field.getModifiers());
+        return field.getType() == Object.class && Modifier.isStatic(field.getModifiers());
     }
 }

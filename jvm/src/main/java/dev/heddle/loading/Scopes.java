@@ -12,12 +12,14 @@ final class Scopes {
     private final ClassPath classPath;
     /** The actor library, or null. */
     private final Library library;
+    final boolean hasLoggingBackend;
     private final Map<String, Scope> byName = new ConcurrentHashMap<>();
     private final Map<Path, Scope> byJar = new ConcurrentHashMap<>();
 
     Scopes(ClassPath classPath, Library library) {
         this.classPath = classPath;
         this.library = library;
+        hasLoggingBackend = LoggingBackend.MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
     }
 
     /** @param name the name of a class, with slashes */
@@ -31,8 +33,9 @@ final class Scopes {
                     : Scope.FRAMEWORK;
         }
         return SpecialCase.STATICS_OF_ALL_PROCESSES.appliesTo(name) || Origin.isHeddle(name)
-                ? Scope.RUNTIME
-                : byName.computeIfAbsent(name, unknown -> of(classPath.find(name + ".class")));
+                || !hasLoggingBackend && SpecialCase.LOGGING_FACADE.appliesTo(name)
+                        ? Scope.RUNTIME
+                        : byName.computeIfAbsent(name, unknown -> of(classPath.find(name + ".class")));
     }
 
     /**

@@ -218,4 +218,8 @@ final class TargetClassLoader extends ClassLoader {
     static String resourceOf(String className) {
         return className.replace('.', '/') + ".class";
     }
+
+    Scopes scopes() {
+        return scopes;
+    }
 }

@@ -38,15 +38,15 @@ class LastingStateTest {
     }
 
     @Test
-    void mutableEnumsFieldsOfInterfacesAndLocksLast() {
-        for (Class<?> type : List.of(Switches.class, Registered.class, Locking.class)) {
-            assertTrue(LastingState.isIn(type), type.getName());
-        }
+    void locksLast() {
+        assertTrue(LastingState.isIn(Locking.class));
     }
 
     @Test
-    void constantEnumsAndOrdinaryStaticFieldsDoNot() {
+    void enumsInterfacesAndOrdinaryStaticFieldsDoNot() {
         assertFalse(LastingState.isIn(Size.class));
+        assertFalse(LastingState.isIn(Switches.class));
+        assertFalse(LastingState.isIn(Registered.class));
         assertFalse(LastingState.isIn(Counting.class));
     }
 }

@@ -122,7 +122,7 @@ class LanguageTest {
     }
 
     @Test
-    void theInitializerOfAnEnumRunsOnce() {
-        assertEquals("946684800000", story(() -> note(Registry.INSTANCE.createdMillis)));
+    void theInitializerOfAnEnumReadsTheVirtualClock() {
+        assertEquals("1767225600000", story(() -> note(Registry.INSTANCE.createdMillis)));
     }
 }

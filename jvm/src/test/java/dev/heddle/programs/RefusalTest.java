@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation.Program;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -45,35 +47,46 @@ class RefusalTest {
                 story.replaceAll("\\$\\w+\\$\\d+|:\\d+", ""));
     }
 
+    /** Checks that a call throws an ordinary exception, which rejects the execution only if nobody catches it. */
+    private static void assertDenied(String what, Class<? extends Throwable> expected, Program program) {
+        assertEquals("went on", story(() -> {
+            assertThrows(expected, program::run);
+            note("went on");
+        }));
+        assertEquals("refused: n1 " + what + " (at RefusalTest.lambda(RefusalTest.java))",
+                story(program).replaceAll("\\$\\w+\\$\\d+|:\\d+", ""));
+    }
+
     @Test
     void socketsThatAreNotSimulated() {
-        assertRefused(SOCKET, () -> new DatagramSocket().close());
-        assertRefused(SOCKET, () -> InetAddress.getLoopbackAddress().isReachable(1));
-        assertRefused(SOCKET, () -> SocketChannel.open(StandardProtocolFamily.UNIX));
-        assertRefused(SOCKET, () -> DatagramChannel.open());
-        assertRefused(SOCKET, () -> AsynchronousSocketChannel.open());
-        assertRefused(SOCKET, () -> AsynchronousServerSocketChannel.open());
+        assertDenied(SOCKET, SocketException.class, () -> new DatagramSocket().close());
+        assertDenied(SOCKET, SocketException.class, () -> SocketChannel.open(StandardProtocolFamily.UNIX));
+        assertDenied(SOCKET, SocketException.class, () -> DatagramChannel.open());
+        assertDenied(SOCKET, SocketException.class, () -> AsynchronousSocketChannel.open());
+        assertDenied(SOCKET, SocketException.class, () -> AsynchronousServerSocketChannel.open());
     }
 
     @Test
     void connectionsToServersOutside() {
         String what = "connected to localhost, where no node and no simulated service listens";
-        assertRefused(what, () -> new Socket("localhost", 1).close());
-        assertRefused(what, () -> URI.create("http://localhost:1/").toURL().openStream());
+        assertDenied(what, ConnectException.class, () -> new Socket("localhost", 1).close());
+        assertDenied(what, ConnectException.class, () -> URI.create("http://localhost:1/").toURL().openStream());
     }
 
     @Test
     void processes() {
-        assertRefused("started a process", () -> new ProcessBuilder("true").start());
-        assertRefused("started a process", () -> Runtime.getRuntime().exec(new String[] {"true"}));
-        assertRefused("started a process", () -> ProcessBuilder.startPipeline(List.of(new ProcessBuilder("true"))));
+        assertDenied("started the program true", IOException.class, () -> new ProcessBuilder("true").start());
+        assertDenied("started the program true", IOException.class,
+                () -> Runtime.getRuntime().exec(new String[] {"true"}));
+        assertDenied("started the program true", IOException.class,
+                () -> ProcessBuilder.startPipeline(List.of(new ProcessBuilder("true"))));
     }
 
     @Test
     void nativeCode() {
-        String what = "loaded native code, whose threads and clocks cannot be controlled";
-        assertRefused(what, () -> System.loadLibrary("absent"));
-        assertRefused(what, () -> System.load("/absent.so"));
+        String what = "loaded native code";
+        assertDenied(what, UnsatisfiedLinkError.class, () -> System.loadLibrary("absent"));
+        assertDenied(what, UnsatisfiedLinkError.class, () -> System.load("/absent.so"));
     }
 
     @Test

@@ -195,7 +195,7 @@ class StaticStateTest {
         TimeZone zone = TimeZone.getDefault();
         Locale locale = Locale.getDefault();
         assertEquals("UTC true, then Asia/Tokyo fr_CA 0,5", inEachProcess(() -> {
-            String before = ZoneId.systemDefault() + " " + Locale.getDefault().equals(locale);
+            String before = ZoneId.systemDefault() + " " + Locale.getDefault().equals(Locale.US);
             TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
             Locale.setDefault(Locale.CANADA_FRENCH);
             Thread.sleep(1_000);

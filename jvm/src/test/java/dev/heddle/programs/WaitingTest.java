@@ -87,7 +87,8 @@ class WaitingTest {
 
     @Test
     void everyTimeoutIsExact() {
-        waits().forEach((name, wait) -> assertEquals("7000000000", story(() -> {
+        // The second reading of the clock takes one nanosecond.
+        waits().forEach((name, wait) -> assertEquals("7000000001", story(() -> {
             long start = System.nanoTime();
             wait.run();
             note(System.nanoTime() - start);
@@ -210,7 +211,7 @@ class WaitingTest {
 
     @Test
     void allClocksShowVirtualTime() {
-        assertEquals("[946684803000]", story(() -> {
+        assertEquals("[1767225603000]", story(() -> {
             Thread.sleep(3_000);
             LongSupplier reference = System::currentTimeMillis;
             note(new TreeSet<>(List.of(System.currentTimeMillis(), reference.getAsLong(), new Date().getTime(),

@@ -68,6 +68,7 @@ public record FuzzResult(
         if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {
             lines.add("not checked: " + String.join("; ", unchecked.clauses()));
         }
+        campaign.tally().extent().refusals().forEach(refusal -> lines.add("refused: the application " + refusal));
         campaign.tally().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a search or a fair end reached its limit)"));
         return lines;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.LocalDate;
 import java.time.Year;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -21,7 +22,7 @@ class Awkward {
 
     /** Lets the tests that hang end at once on the plain runtime, where the clock shows the real year. */
     private static void onlyInHeddle() {
-        assumeTrue(Year.now().getValue() == 2000);
+        assumeTrue(LocalDate.now().equals(LocalDate.of(2026, 1, 1)));
     }
 
     @Test
@@ -36,7 +37,7 @@ class Awkward {
 
     @Test
     void failsInVirtualTime() {
-        assertTrue(Year.now().getValue() > 2020);
+        assertTrue(LocalDate.now().isAfter(LocalDate.of(2026, 1, 2)));
     }
 
     @Test

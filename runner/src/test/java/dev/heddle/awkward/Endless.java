@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.Year;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,10 +37,10 @@ class Endless {
     }
 
     @Test
-    void needsTheRealYear() {
-        int year = Year.now().getValue();
-        while (year == 2000) {
-            year |= 0;
+    void needsTheRealDate() {
+        long day = LocalDate.now().toEpochDay();
+        for (long simulated = LocalDate.of(2026, 1, 1).toEpochDay(); day == simulated;) {
+            day |= 0;
         }
     }
 

@@ -15,6 +15,7 @@ import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -61,6 +62,9 @@ public final class Definition {
     public Timing timing = Timing.SIMULATED;
     public int maxCommands = Preferences.DEFAULT.commands();
     public Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
+    /** The time at which executions begin, or null for the default. */
+    public Instant date;
+
     public Limits limits;
     public Predicate<States> ready;
     public Duration settles = Duration.ZERO;

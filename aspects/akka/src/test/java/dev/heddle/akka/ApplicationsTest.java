@@ -63,8 +63,8 @@ class ApplicationsTest {
             jdkClient | | 1.08
             thread | | daemon false
             unreachable | | ConnectException
-            database | | ConnectException; rejected: n1 connected to localhost:5432
-            host | | UnknownHostException; rejected: n1 looked up the host db.example.com
+            database | | ConnectException; refused: n1 connected to localhost:5432
+            host | | UnknownHostException; refused: n1 looked up the host db.example.com
             """)
     void applicationWithoutModules(String caseName, String events, String expected) throws ScheduleException {
         assertEquals(expected, run(ACTORS_ONLY, "Applications", Map.of("case", caseName), events));
@@ -77,7 +77,7 @@ class ApplicationsTest {
             late | 4s cut n2 -> n1; 18s heal all | ''
             late | 4s cut n2 -> n1; 6s reset n2 -> n1; 8s heal all | ''
             large | | threw akka.remote.OversizedPayloadException
-            nowhere | | rejected: n2 sent a message to akka://app@127.0.0.1:7009
+            nowhere | | refused: n2 sent a message to akka://app@127.0.0.1:7009
             http | 3s command c1 -> n1 GET / [User: ann] | answer [status=200, body="hello ann"]
             service | | /eur 5
             service | 1s fail-call n1 #2 | failed
@@ -134,6 +134,8 @@ class ApplicationsTest {
         if (replayer.strict(schedule, recorder).outcome() instanceof Outcome.Rejected rejected) {
             seen.add("rejected: " + rejected.uncontrolled().what().split(", | \\(at ")[0]);
         }
+        replayer.coordinator().world().port().refusals()
+                .forEach(refusal -> seen.add("refused: " + refusal.what().split(", | \\(at ")[0]));
         for (StepRecord step : recorder.record().steps()) {
             step.output().log().stream().filter(line -> line.level().equals("OUT")).map(LogLine::text)
                     .forEach(seen::add);

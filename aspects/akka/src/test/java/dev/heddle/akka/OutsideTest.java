@@ -15,22 +15,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Clocks, generators and identities read by the target have the same values in every run. */
 class OutsideTest {
     private static final String NANOS = "946684800000000000";
-    private static final String MILLIS = "946684800000";
-    private static final String INSTANT = "2000-01-01T00:00:00Z";
+
+    /** A reading by the application itself takes one nanosecond. */
+    private static final String NEXT_NANOS = "946684800000000001";
+
+    private static final String MILLIS = "1767225600000";
+    private static final String INSTANT = "2026-01-01T00:00:00Z";
     /** The values that do not depend on the seed: clocks at the beginning of an execution, and identities. */
     private static final Map<String, String> FIXED = Map.ofEntries(
-            Map.entry("nanoTime", NANOS),
+            Map.entry("nanoTime", NEXT_NANOS),
             Map.entry("currentTimeMillis", MILLIS),
             Map.entry("Instant", INSTANT),
             Map.entry("InstantSource", INSTANT),
             Map.entry("Clock", INSTANT),
             Map.entry("Clock.tick", INSTANT),
             Map.entry("Clock.zone", INSTANT),
-            Map.entry("Year", "2000"),
-            Map.entry("JapaneseDate", "Japanese Heisei 12-01-01"),
-            Map.entry("LocalDate", "2000-01-01"),
-            Map.entry("LocalDateTime", "2000-01-01T00:00"),
-            Map.entry("ZonedDateTime", "2000-01-01T09:00+09:00[Asia/Tokyo]"),
+            Map.entry("Year", "2026"),
+            Map.entry("JapaneseDate", "Japanese Reiwa 8-01-01"),
+            Map.entry("LocalDate", "2026-01-01"),
+            Map.entry("LocalDateTime", "2026-01-01T00:00"),
+            Map.entry("ZonedDateTime", "2026-01-01T09:00+09:00[Asia/Tokyo]"),
             Map.entry("Date", MILLIS),
             Map.entry("Calendar", MILLIS),
             Map.entry("GregorianCalendar", MILLIS),
@@ -43,16 +47,16 @@ class OutsideTest {
             Map.entry("scala.Platform", MILLIS),
             Map.entry("stamp", MILLIS),
             Map.entry("pid", "1"),
-            Map.entry("::nanoTime", NANOS),
+            Map.entry("::nanoTime", NEXT_NANOS),
             Map.entry("::currentTimeMillis", MILLIS),
             Map.entry("::Instant", INSTANT),
             Map.entry("::Clock", INSTANT),
             Map.entry("::Clock.zone", INSTANT),
-            Map.entry("::LocalDate", "2000-01-01"),
+            Map.entry("::LocalDate", "2026-01-01"),
             Map.entry("::LocalTime", "00:00"),
-            Map.entry("::LocalDateTime", "2000-01-01T00:00"),
-            Map.entry("::ZonedDateTime", "2000-01-01T00:00Z[UTC]"),
-            Map.entry("::OffsetDateTime", "2000-01-01T00:00Z"),
+            Map.entry("::LocalDateTime", "2026-01-01T00:00"),
+            Map.entry("::ZonedDateTime", "2026-01-01T00:00Z[UTC]"),
+            Map.entry("::OffsetDateTime", "2026-01-01T00:00Z"),
             Map.entry("::Date", MILLIS));
 
     private static Rig rig;

@@ -119,7 +119,8 @@ class TimedTest {
     @Test
     void timersAdvanceVirtualTime() {
         try (Rig rig = run("clock", Script.start().command("go").fire())) {
-            assertEquals(List.of("5000000000"), rig.responses());
+            // The second reading of the clock takes one nanosecond.
+            assertEquals(List.of("5000000001"), rig.responses());
         }
     }
 

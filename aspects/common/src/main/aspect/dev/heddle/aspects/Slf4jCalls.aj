@@ -6,7 +6,7 @@ import dev.heddle.loading.Advises;
 /** Advice that adds the log of SLF4J to the record of the execution instead of printing it. */
 public aspect Slf4jCalls {
 
-    /** All loggers of SLF4J come from here. The application's own backend starts only for existing tests. */
+    /** All loggers of SLF4J come from here. The application's own backend starts only in processes and tests. */
     @Advises(value = "org.slf4j.LoggerFactory", method = "getILoggerFactory")
     Object around() : execution(* org.slf4j.LoggerFactory.getILoggerFactory()) {
         return Slf4jLoggers.usesBackend()

@@ -1,8 +1,9 @@
 package dev.heddle.libraries;
 
 import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.system.testing.LoggingBackend;
+import dev.heddle.loading.LoggingBackend;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -29,8 +30,14 @@ public final class Slf4jLoggers {
 
     private Slf4jLoggers() {}
 
+    /**
+     * Returns true if the calling code logs to the application's own backend, which each process starts for itself.
+     * Nodes that share a JVM do without it, because its start would take longer than a whole execution.
+     */
     public static boolean usesBackend() {
-        return LoggingBackend.isUsedBy(Slf4jLoggers.class.getClassLoader());
+        Carrier carrier = Carrier.current();
+        return LoggingBackend.isIn(Slf4jLoggers.class.getClassLoader())
+                && (carrier == null || !carrier.runsSharedInitializer() && carrier.process().environment() != null);
     }
 
     /** Returns the {@code ILoggerFactory} for the SLF4J that has this {@code LoggerFactory}. */

@@ -7,12 +7,14 @@ import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Records the failures of a step: exceptions, changed messages and uncontrolled behavior. */
 public final class FailureTracker {
     private final NodeSet nodes;
+    private final List<UncontrolledBehavior> refusals = new ArrayList<>();
     private Failure failure;
     private ChangedMessage changed;
     private List<LostMessage> lost = List.of();
@@ -33,6 +35,7 @@ public final class FailureTracker {
         deadlock = null;
         lost = List.of();
         uncontrolled = null;
+        refusals.clear();
         faultFree = true;
         injecting = false;
         injected = false;
@@ -75,7 +78,9 @@ public final class FailureTracker {
      */
     public void failed(Failure uncaught) {
         boolean mute = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
-        if (failure == null && !mute && !InjectedException.causes(uncaught.cause())) {
+        if (!mute && !refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
+            uncontrolled(refusals.get(refusals.size() - 1));
+        } else if (failure == null && !mute && !InjectedException.causes(uncaught.cause())) {
             failure = uncaught;
         }
     }
@@ -134,6 +139,16 @@ public final class FailureTracker {
         if (uncontrolled == null) {
             uncontrolled = behavior;
         }
+    }
+
+    /** Returns the calls that were refused with an ordinary exception, each once, the latest last. */
+    public List<UncontrolledBehavior> refusals() {
+        return refusals;
+    }
+
+    public void refused(UncontrolledBehavior refusal) {
+        refusals.removeIf(known -> known.what().equals(refusal.what()));
+        refusals.add(refusal);
     }
 
     /** Makes the next handler throw an exception. */

@@ -5,7 +5,7 @@ import dev.heddle.harness.thread.ExecutionThreads;
 
 /** The virtual time, the number of deliveries, and the actor whose code is running. */
 public final class StepContext {
-    /** The virtual time at which every execution begins: 2000-01-01T00:00:00Z, in nanoseconds. */
+    /** The virtual time at which every execution begins, in nanoseconds. Wall clocks add an offset to it. */
     public static final long EPOCH_NANOS = 946_684_800_000_000_000L;
 
     private static final int NOBODY = -1;

@@ -18,13 +18,8 @@ public final class DiskException extends UncheckedIOException {
         super(message, new Cause(message));
     }
 
-    /** Returns true if an exception is an injected disk error, or repeats the text of one. */
-    public static boolean isInjected(Throwable thrown) {
-        return thrown instanceof Cause || String.valueOf(thrown.getMessage()).contains(INJECTED);
-    }
-
     /** The cause of a disk error, which callers of an {@link UncheckedIOException} often throw in its place. */
-    private static final class Cause extends IOException {
+    public static final class Cause extends IOException {
         private static final long serialVersionUID = 1;
 
         private Cause(String message) {

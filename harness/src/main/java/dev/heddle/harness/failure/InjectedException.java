@@ -14,6 +14,7 @@ public final class InjectedException extends RuntimeException {
     /** Returns true if the chain of causes contains an {@code InjectedException} or a {@link DiskException}. */
     public static boolean causes(Throwable thrown) {
         return CauseChain.anyMatch(
-                thrown, cause -> cause instanceof InjectedException || DiskException.isInjected(cause));
+                thrown, cause -> cause instanceof InjectedException || cause instanceof DiskException.Cause
+                        || CauseChain.says(cause, DiskException.INJECTED));
     }
 }

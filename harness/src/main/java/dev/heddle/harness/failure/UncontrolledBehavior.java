@@ -1,5 +1,7 @@
 package dev.heddle.harness.failure;
 
+import dev.heddle.harness.invariant.CauseChain;
+
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.UnreadableException;
 import java.util.ArrayList;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
  *     something that Heddle does not simulate
  */
 public record UncontrolledBehavior(String what, String remedy, Throwable culprit, boolean exceedsLimit) {
+    /** The words by which the exception of a refused call is recognized, even if a library has wrapped its text. */
+    public static final String REFUSED = "(refused by Heddle)";
+
     private static final int MAX_LINES = 200;
 
     public UncontrolledBehavior {
@@ -31,6 +36,11 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
     /** Describes code that has used too much time, memory or steps. */
     public static UncontrolledBehavior overLimit(String what, String remedy, Throwable culprit) {
         return new UncontrolledBehavior(what, remedy, culprit, true);
+    }
+
+    /** Returns true if an exception, or one of its causes, comes from a refused call. */
+    public static boolean isRefusal(Throwable thrown) {
+        return CauseChain.anyMatch(thrown, cause -> CauseChain.says(cause, REFUSED));
     }
 
     /** The stack of a thread that does not return. */

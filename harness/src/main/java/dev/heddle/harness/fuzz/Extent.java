@@ -20,13 +20,15 @@ import java.util.stream.Collectors;
  * @param ends the number of executions for each reason, without zeros
  * @param withFaults the number of executions in which a fault has acted
  * @param faults the names of the faults that have acted
+ * @param refusals the calls that were refused, each with its caller
  * @param causes the number of executions that ended in a find, by its cause
  */
 public record Extent(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedSet<String> faults, SortedMap<String, Long> causes) {
+        SortedSet<String> faults, SortedSet<String> refusals, SortedMap<String, Long> causes) {
     /** The extent of no executions. */
-    public static final Extent NONE = new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeSet<>(), new TreeMap<>());
+    public static final Extent NONE =
+            new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
 
     /**
      * Returns the extent of the execution that a coordinator has just run.
@@ -36,8 +38,12 @@ public record Extent(
     static Extent ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
         SortedSet<String> faults = Faults.actedIn(coordinator.world());
+        SortedSet<String> refusals = new TreeSet<>();
+        // Without the name of the actor or thread, so that all nodes with the same code have one line.
+        coordinator.world().port().refusals().forEach(refusal -> refusals.add(refusal.what().split(" ", 2)[1]));
         return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
-                faults.isEmpty() ? 0 : 1, faults, new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
+                faults.isEmpty() ? 0 : 1, faults, refusals,
+                new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
     }
 
     Extent plus(Extent other) {
@@ -50,8 +56,11 @@ public record Extent(
         other.causes.forEach((cause, count) -> found.merge(cause, count, Long::sum));
         SortedSet<String> acted = new TreeSet<>(faults);
         acted.addAll(other.faults);
+        SortedSet<String> refused = new TreeSet<>(refusals);
+        refused.addAll(other.refusals);
         return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
-                Math.max(longestMillis, other.longestMillis), sum, withFaults + other.withFaults, acted, found);
+                Math.max(longestMillis, other.longestMillis), sum, withFaults + other.withFaults, acted, refused,
+                found);
     }
 
     /** Returns the number of executions that ended for a reason. */

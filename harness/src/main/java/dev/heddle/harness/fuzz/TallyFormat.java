@@ -27,6 +27,7 @@ public final class TallyFormat {
         extent.ends().forEach((end, count) -> lines.add(line("ended", end, count)));
         lines.add(line("with-faults", extent.withFaults()));
         extent.faults().forEach(fault -> lines.add(line("fault", fault)));
+        extent.refusals().forEach(refusal -> lines.add(line("refused", refusal)));
         extent.causes().forEach((cause, count) -> lines.add(line("cause", cause, count)));
         tally.undecided().forEach((id, count) -> lines.add(line("undecided", id, count)));
         if (tally.unjudged() != null) {
@@ -57,6 +58,7 @@ public final class TallyFormat {
         SortedMap<String, String> unjudged = null;
         SortedMap<String, Long> causes = new TreeMap<>();
         SortedSet<String> faults = new TreeSet<>();
+        SortedSet<String> refusals = new TreeSet<>();
         Coverage coverage = null;
         for (String line : lines) {
             String[] parts = line.split("\t", -1);
@@ -70,6 +72,7 @@ public final class TallyFormat {
                 case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
                 case "with-faults" -> numbers[5] = Long.parseLong(parts[1]);
                 case "fault" -> faults.add(parts[1]);
+                case "refused" -> refusals.add(parts[1]);
                 case "cause" -> causes.put(parts[1], Long.parseLong(parts[2]));
                 case "undecided" -> undecided.put(parts[1], Long.parseLong(parts[2]));
                 case "judged" -> unjudged = new TreeMap<>();
@@ -79,7 +82,7 @@ public final class TallyFormat {
                 default -> {}
             }
         }
-        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], faults, causes);
+        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], faults, refusals, causes);
         return new Tally(
                 numbers[0], numbers[1], numbers[2], numbers[3], extent, undecided, unjudged, coverage, numbers[4]);
     }

@@ -46,4 +46,13 @@ public final class CauseChain {
     private static Stream<Throwable> of(Throwable thrown) {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
+
+    /** Returns true if the message of an exception contains a text. */
+    public static boolean says(Throwable thrown, String text) {
+        try {
+            return String.valueOf(thrown.getMessage()).contains(text);
+        } catch (RuntimeException | StackOverflowError unreadable) {
+            return false;
+        }
+    }
 }

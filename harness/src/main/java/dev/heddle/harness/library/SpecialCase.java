@@ -33,8 +33,11 @@ public enum SpecialCase {
     // ---- static state ----
 
     /** Runtimes and tools that keep nothing of an application in their static fields, or cannot start twice. */
-    STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.slf4j.", "org.mockito.", "net.bytebuddy.",
-            "org.objenesis.", "ch.qos.logback.", "org.apache.logging.", "org.aspectj."),
+    STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.mockito.", "net.bytebuddy.", "org.objenesis.",
+            "org.aspectj."),
+
+    /** SLF4J keeps nothing of an application either, unless the class path has a backend for it. */
+    LOGGING_FACADE("org.slf4j."),
     /** The exceptions to that, whose state an application can change: Scala's generator can be given a seed. */
     STATICS_OF_EACH_PROCESS("scala.util.Random$"),
     /** H2 keeps its databases in static fields. All nodes share these if a scenario has an {@code H2Database}. */

@@ -2,6 +2,7 @@ package dev.heddle.harness.suite;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,11 +22,17 @@ public final class TestProgress {
     private final Set<String> planned = new LinkedHashSet<>();
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final List<Caught> caught = new ArrayList<>();
+    private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
     private String running;
     private long firstStep;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
     private Throwable hang;
+
+    /** The last call that was refused with an ordinary exception, and true if the running test has made it. */
+    private UncontrolledBehavior denial;
+    private boolean deniedNow;
+
     private boolean complete;
 
     /** True once the results are final. A thread that was given up as hanging may still report some. */
@@ -59,6 +66,14 @@ public final class TestProgress {
         }
         Throwable reason = thrown;
         TestResult.Status actual = status;
+        if (deniedNow) {
+            denials.put(test, denial);
+        }
+        // A test may skip itself because a refused call has failed.
+        if (denial != null && (status != TestResult.Status.PASSED || hang != null)
+                && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
+            refused(denial);
+        }
         if (uncontrolled != null) {
             reason = uncontrolled.culprit();
             actual = uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED;
@@ -71,6 +86,7 @@ public final class TestProgress {
         running = null;
         uncontrolled = null;
         hang = null;
+        deniedNow = false;
         caught.clear();
         firstStep = step.getAsLong();
         count++;
@@ -91,6 +107,12 @@ public final class TestProgress {
     /** Rejects the test that finishes next, or fails it if the behavior exceeds a limit. */
     public synchronized void refused(UncontrolledBehavior behavior) {
         uncontrolled = uncontrolled == null ? behavior : uncontrolled;
+    }
+
+    /** Rejects the test that finishes next unless it passes, because it may have needed the refused call. */
+    public synchronized void denied(UncontrolledBehavior behavior) {
+        denial = behavior;
+        deniedNow = true;
     }
 
     /** Fails the test that finishes next, because it would never have ended by itself. */
@@ -140,6 +162,11 @@ public final class TestProgress {
     /** Returns the results by the names of their tests, in the order in which the tests ran. */
     public synchronized Map<String, TestResult> results() {
         return new LinkedHashMap<>(results);
+    }
+
+    /** Returns the last call of a test that was {@linkplain #denied denied}, or null. */
+    public synchronized UncontrolledBehavior denial(String test) {
+        return denials.get(test);
     }
 
     /** Returns the result of a test, or null if it has none. */

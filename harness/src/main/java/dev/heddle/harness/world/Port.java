@@ -19,6 +19,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.random.NodeRandom;
+import java.util.List;
 
 /**
  * The interface through which the adapter of the system under test reports events and reads the clock and random
@@ -188,6 +189,16 @@ public final class Port {
         failures.uncontrolled(behavior);
     }
 
+    /** Reports a call that was refused with an ordinary exception. The execution is rejected if that is not caught. */
+    public void refused(UncontrolledBehavior refusal) {
+        failures.refused(refusal);
+    }
+
+    /** Returns the {@linkplain #refused refusals} of this execution, the latest last. */
+    public List<UncontrolledBehavior> refusals() {
+        return failures.refusals();
+    }
+
     /** Reports that an actor handles a stashed message. Ends the step if that seems to be endless. */
     public void unstashes() {
         context.countDelivery(false);
@@ -202,7 +213,7 @@ public final class Port {
         return log;
     }
 
-    /** Returns the virtual time, in nanoseconds since 1970-01-01T00:00:00Z. */
+    /** Returns the virtual time, in nanoseconds; see {@link World#EPOCH_NANOS}. */
     public long nowNanos() {
         return context.nowNanos();
     }

@@ -38,7 +38,7 @@ import java.util.function.BooleanSupplier;
  * test reports to its {@link #port}. It is not thread-safe. {@link #reset} prepares it for the next execution.
  */
 public final class World {
-    /** The virtual time at which every execution begins: 2000-01-01T00:00:00Z, in nanoseconds. */
+    /** The virtual time at which every execution begins, in nanoseconds. Wall clocks add an offset to it. */
     public static final long EPOCH_NANOS = StepContext.EPOCH_NANOS;
 
     final PendingEvents pendingEvents;

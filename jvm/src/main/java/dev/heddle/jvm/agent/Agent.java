@@ -24,7 +24,10 @@ import dev.heddle.jvm.io.WatchCalls;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.jvm.machine.CollectorCalls;
 import dev.heddle.jvm.machine.GeneratedClasses;
+import dev.heddle.jvm.machine.InterfaceCalls;
 import dev.heddle.jvm.machine.LoadingCalls;
+import dev.heddle.jvm.machine.MetricCalls;
+import dev.heddle.jvm.machine.NativeLibraries;
 import dev.heddle.jvm.machine.OutsideCalls;
 import dev.heddle.jvm.machine.RandomCalls;
 import dev.heddle.jvm.machine.SettingCalls;
@@ -52,7 +55,8 @@ public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class,
-            LoadingCalls.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class, SettingCalls.class,
+            InterfaceCalls.class, LoadingCalls.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class,
+            PoolCalls.class, RandomCalls.class, SettingCalls.class,
             SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
@@ -98,8 +102,10 @@ public final class Agent {
         }
         Set<Module> heddle = Set.of(Agent.class.getModule());
         jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
-                Map.of("java.lang", heddle, "sun.nio.ch", heddle, "sun.nio.fs", heddle), Set.of(), Map.of());
+                Map.of("java.lang", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle, "sun.nio.fs", heddle),
+                Set.of(), Map.of());
         findFields();
+        Stream.of(jvm.getAllLoadedClasses()).forEach(IdentityHashes::assignByName);
         loadWhatClassLoadingCalls();
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
@@ -151,7 +157,8 @@ public final class Agent {
         ClockCalls.nanoTime();
         Descriptors.usesFiles();
         StreamCalls.isSimulated(FileDescriptor.in);
-        SettingCalls.hasLocale();
+        SettingCalls.field(null, "");
+        CollectorCalls.beforeReference(new Object());
         initialize(SpecialCase.class, SimulatedThread.class, SimulatedJvm.class);
     }
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -35,11 +36,15 @@ public final class SimulatedFileSystem {
     /**
      * The surroundings of a file system.
      *
-     * @param disk the source of faults
+     * @param faults returns the disk whose faults the running code meets
      * @param clock the wall clock, in nanoseconds since 1970-01-01T00:00:00Z
      * @param outside runs code that has to see the real files
      */
-    public record Host(NodeDisk disk, LongSupplier clock, Consumer<Runnable> outside) {}
+    public record Host(Supplier<NodeDisk> faults, LongSupplier clock, Consumer<Runnable> outside) {
+        NodeDisk disk() {
+            return faults.get();
+        }
+    }
 
     final Host host;
     final WriteBack writeBack;
@@ -242,20 +247,20 @@ public final class SimulatedFileSystem {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");
         }
         writeBack.renamed(concerned, () -> places.forEach(place -> place.directory().set(place.name(), place.inode())));
-        host.disk.done(DiskPoint.Operation.WRITE);
+        host.disk().done(DiskPoint.Operation.WRITE);
     }
 
     /** Throws if a fault makes the next change fail. */
     void beforeWrite(boolean needsSpace) throws ErrnoException {
         changed = true;
-        host.disk.changesFiles();
+        host.disk().changesFiles();
         Errno.ENOSPC.raiseIf(needsSpace && freeBytes() == 0);
-        Errno.EIO.raiseIf(host.disk.fails(DiskError.WRITE));
+        Errno.EIO.raiseIf(host.disk().fails(DiskError.WRITE));
     }
 
     /** Returns the free space. Only a fault changes it. */
     public long freeBytes() {
-        return host.disk.isDue(DiskError.FULL) ? 0 : TOTAL_BYTES / 2;
+        return host.disk().isDue(DiskError.FULL) ? 0 : TOTAL_BYTES / 2;
     }
 
     // ---- mapped files ----
@@ -286,7 +291,7 @@ public final class SimulatedFileSystem {
     void force(Inode inode) throws ErrnoException {
         beforeWrite(false);
         writeBack.force(inode);
-        host.disk.done(DiskPoint.Operation.SYNC);
+        host.disk().done(DiskPoint.Operation.SYNC);
     }
 
     /** Loses some of the changes that were not forced. */

@@ -2,6 +2,7 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -28,9 +29,11 @@ public final class ClockCalls {
         if (carrier == null) {
             return System.nanoTime();
         }
-        long wall = wallNanos(carrier);
-        Node node = ThreadCalls.runsNode() ? carrier.process().node() : null;
-        return node == null ? wall : node.monotonicNanos(carrier.process().jvm().port().nowNanos());
+        carrier.dependsOnProcess();
+        SimulatedProcess process = carrier.process();
+        return ThreadCalls.runsNode() || process.node() == null
+                ? process.monotonicNanos()
+                : process.node().wallNanos(process.jvm().port().nowNanos());
     }
 
     @Intercept.Call("java.lang.System.currentTimeMillis")

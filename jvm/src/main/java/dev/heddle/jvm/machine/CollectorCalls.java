@@ -2,6 +2,8 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
 import dev.heddle.jvm.WaitCalls;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -11,13 +13,10 @@ import java.lang.ref.ReferenceQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Code that the garbage collector would trigger. Such code never runs in a simulation, because the moment of a
- * collection cannot be repeated. It is not registered with the JDK either, because the JDK would keep it, and with it
- * the objects of a process that has ended.
- */
+/** Weak references, reference queues and cleaners; see {@link Collector}. */
 public final class CollectorCalls {
     private CollectorCalls() {}
 
@@ -42,11 +41,45 @@ public final class CollectorCalls {
             return cleaner.register(object, action);
         }
         AtomicBoolean cleaned = new AtomicBoolean();
-        return () -> {
+        Cleaner.Cleanable once = () -> {
             if (!cleaned.getAndSet(true)) {
                 action.run();
             }
         };
+        if (hasCollector()) {
+            collector().watch(object, once::clean);
+        }
+        return once;
+    }
+
+    private static boolean hasCollector() {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread != null && thread.process().node() != null;
+    }
+
+    private static Collector collector() {
+        return SimulatedProcess.current().resource(Collector.class, Collector::new);
+    }
+
+    @Intercept.BeforeCall({"java.lang.ref.WeakReference.<init>", "java.lang.ref.PhantomReference.<init>"})
+    public static void beforeReference(Object referent) {
+        if (referent != null && hasCollector()) {
+            collector().watch(referent, null);
+        }
+    }
+
+    @Intercept.Call(value = "java.lang.System.gc", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void collect() {
+        if (hasCollector()) {
+            collector().collect();
+        } else if (!Instructions.isSimulated()) {
+            System.gc();
+        }
+    }
+
+    @Intercept.Call(value = "java.lang.Runtime.gc", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void collect(Runtime runtime) {
+        collect();
     }
 
     /**
@@ -73,7 +106,23 @@ public final class CollectorCalls {
         if (!ThreadCalls.runsNode()) {
             return queue.remove(millis);
         }
-        WaitCalls.sleep(millis == 0 ? Long.MAX_VALUE : millis);
-        return null;
+        Reference<?>[] removed = {null};
+        collector().waiting.await(() -> {
+            removed[0] = removed[0] == null ? queue.poll() : removed[0];
+            return removed[0] != null;
+        }, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
+        if (removed[0] == null && Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return removed[0];
+    }
+
+    @Intercept.Call(value = "java.lang.ref.Reference.enqueue", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static boolean enqueue(Reference<?> reference) {
+        boolean added = reference.enqueue();
+        if (hasCollector()) {
+            collector().waiting.signal();
+        }
+        return added;
     }
 }

@@ -8,6 +8,7 @@ import dev.heddle.jvm.ShutdownHooks;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.io.Descriptors;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -56,25 +57,39 @@ public final class OutsideCalls {
     }
 
     /**
-     * Refuses to start a process for a node. Observers may start one, because tools such as Mockito do so when they are
-     * first used.
+     * Refuses to start a program for a process. The scenario's own code and shared initializers may start one, because
+     * tools such as Mockito do so when they are first used.
      */
-    @Intercept.BeforeBody("java.lang.ProcessBuilder.start")
-    public static void beforeProcess() {
-        if (ThreadCalls.runsNode()) {
-            throw Carrier.refusal("started a process", "put the command behind an interface, and answer from memory");
+    @Intercept.BeforeBody("java.lang.ProcessImpl.start")
+    public static void beforeProgram(String[] command) throws IOException {
+        if (Descriptors.usesFiles() && !Carrier.current().runsSharedInitializer()) {
+            throw new IOException(Carrier.deny("started the program " + command[0].replaceFirst(".*/", ""),
+                    "put the command behind an interface, and answer from memory"));
         }
     }
 
-    /** Refuses native code, unless its library can do without it. */
-    @Intercept.BeforeBody({"java.lang.Runtime.load0", "java.lang.Runtime.loadLibrary0"})
-    public static void beforeNativeCode(Runtime runtime, Class<?> caller) {
-        if (Instructions.isSimulated() && SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName())) {
-            throw new UnsatisfiedLinkError("a simulation loads no native code");
-        } else if (ThreadCalls.runsNode() && !caller.getModule().isNamed()) {
-            throw Carrier.refusal("loaded native code, whose threads and clocks cannot be controlled",
-                    "configure the library to use its implementation in Java, or put it behind an interface");
+    /** Refuses the ways in which the JDK runs native code of the application or of the desktop. */
+    @Intercept.BeforeBody({"jdk.internal.foreign.abi.AbstractLinker.downcallHandle?",
+        "jdk.internal.foreign.SystemLookup.getInstance?",
+        "jdk.jfr.FlightRecorder.getFlightRecorder?", "java.util.prefs.Preferences.userRoot?",
+        "java.util.prefs.Preferences.systemRoot?", "java.awt.Toolkit.getDefaultToolkit?",
+        "javax.sound.sampled.AudioSystem.getProviders?"})
+    public static void beforeNativeService() {
+        if (ThreadCalls.runsNode()) {
+            throw new UnsupportedOperationException(
+                    Carrier.deny("used a service of the JDK that needs the real machine",
+                            "switch off this feature of the application; see docs/boundary.md"));
         }
+    }
+
+    /** Ignores the handler, because it would get the signals of Heddle's own process. */
+    @Intercept.Body(value = "jdk.internal.misc.Signal.handle", when = "runsNode")
+    public static Object handleSignal() {
+        return null;
+    }
+
+    public static boolean runsNode() {
+        return ThreadCalls.runsNode();
     }
 
     @Intercept.BeforeBody("java.lang.Runtime.exit")

@@ -2,11 +2,14 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.Hashtable;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.TimeZone;
 import java.util.function.Consumer;
 
@@ -35,6 +38,44 @@ public final class SettingCalls {
         StaticCalls.state().set(name, value);
     }
 
+    /** Returns the value that the calling process has assigned to a field of the JDK, or else the real value. */
+    @Intercept.Field(assignedBy = "assign", value = {"java.net.Authenticator.theAuthenticator",
+        "java.net.CookieHandler.cookieHandler", "java.net.ProxySelector.theProxySelector",
+        "java.net.ResponseCache.theResponseCache", "java.net.URL.factory", "java.net.URLConnection.factory",
+        "java.net.URLConnection.fileNameMap", "java.sql.DriverManager.logWriter", "java.sql.DriverManager.logStream",
+        "javax.naming.spi.NamingManager.initctx_factory_builder?",
+        "javax.net.ssl.HttpsURLConnection.defaultHostnameVerifier",
+        "javax.net.ssl.HttpsURLConnection.defaultSSLSocketFactory", "javax.net.ssl.SSLContext.defaultContext",
+        "javax.security.auth.login.Configuration.configuration", "sun.security.jca.Providers.providerList"})
+    public static Object field(Object real, String name) {
+        Object[] own = get(name, Object[].class, null);
+        return own == null ? real : own[0];
+    }
+
+    public static Object assign(Object value, Object real, String name) {
+        if (!Instructions.isSimulated()) {
+            return value;
+        }
+        set(name, new Object[] {value});
+        return real;
+    }
+
+    /** Returns the process's own cache of URL handlers if it has its own factory of them. */
+    @Intercept.Read("java.net.URL.handlers")
+    public static Object urlHandlers(Object real) {
+        return get("java/net/URL.factory", Object[].class, null) == null
+                ? real
+                : StaticCalls.state().value("URL handlers", Hashtable::new);
+    }
+
+    @Intercept.Read("java.security.Security.props")
+    public static Properties securityProperties(Properties real) {
+        SimulatedProcess process = SimulatedProcess.current();
+        return process == null || real == null
+                ? real
+                : (Properties) process.statics().value("security properties", real::clone);
+    }
+
     @Intercept.Body("java.util.TimeZone.getDefaultRef")
     public static TimeZone zone() {
         return get("zone", TimeZone.class, UTC);
@@ -45,22 +86,14 @@ public final class SettingCalls {
         set("zone", zone == null ? UTC : zone.clone());
     }
 
-    public static boolean hasLocale() {
-        return locale() != null;
-    }
-
-    @Intercept.Body(value = "java.util.Locale.getDefault", when = "hasLocale")
+    @Intercept.Body("java.util.Locale.getDefault")
     public static Locale locale() {
-        return get("locale", Locale.class, null);
+        return get("locale", Locale.class, Locale.US);
     }
 
-    public static boolean hasLocaleFor(Locale.Category category) {
-        return locale(category) != null;
-    }
-
-    @Intercept.Body(value = "java.util.Locale.getDefault", when = "hasLocaleFor")
+    @Intercept.Body("java.util.Locale.getDefault")
     public static Locale locale(Locale.Category category) {
-        return get(category.name(), Locale.class, null);
+        return get(category.name(), Locale.class, Locale.US);
     }
 
     @Intercept.Body("java.util.Locale.setDefault")

@@ -14,6 +14,7 @@ import dev.heddle.jvm.net.WaitQueue;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.SocketImplFactory;
 import java.net.UnknownHostException;
 import java.nio.channels.spi.SelectorProvider;
@@ -50,11 +51,17 @@ public final class SocketCalls {
         return Instructions.isSimulated() ? SOCKETS : real;
     }
 
+    /** Keeps the connections of {@code HttpURLConnection} out of the JDK's pool, which all processes would share. */
+    @Intercept.Read("sun.net.www.http.HttpClient.keepAliveProp")
+    public static boolean poolsConnections(boolean real) {
+        return real && !Instructions.isSimulated();
+    }
+
     /** Refuses the sockets that are not simulated. They would wait in native code. */
     @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
-        "sun.nio.ch.UnixDomainSockets.socket", "java.net.InetAddress.isReachable",
+        "sun.nio.ch.UnixDomainSockets.socket",
         "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
-    public static void beforeRealSocket() {
+    public static void beforeRealSocket() throws SocketException {
         if (Instructions.isSimulated()) {
             throw caller().refuse(SocketOwner.OTHER_SOCKET);
         }
@@ -104,16 +111,17 @@ public final class SocketCalls {
         }
 
         @Override
-        public void unknown(InetSocketAddress address) {
+        public boolean unknown(InetSocketAddress address) {
             process.expectPeer("connected to " + address.getHostString() + ":" + address.getPort()
                     + ", where no node and no simulated service listens", () -> !network().mayBeReal(address));
+            return !process.hasPeers();
         }
 
         @Override
-        public Error refuse(String action) {
-            return Carrier.refusal(action + ", which Heddle does not simulate",
+        public SocketException refuse(String action) {
+            return new SocketException(Carrier.deny(action + ", which Heddle does not simulate",
                     "put the connection behind an interface, and give the application an implementation that answers"
-                            + " from memory");
+                            + " from memory"));
         }
     }
 }

@@ -161,7 +161,7 @@ public final class StaticCalls {
         FIELD + "setInt", FIELD + "setLong", FIELD + "setFloat", FIELD + "setDouble"},
             by = Intercept.Callers.CODE_UNDER_TEST)
     public static void beforeAccess(Field field) {
-        if (field != null && Modifier.isStatic(field.getModifiers())) {
+        if (field != null && (Modifier.isStatic(field.getModifiers()) || field.getDeclaringClass().isEnum())) {
             Instructions.useStatics(field.getDeclaringClass());
         }
     }

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.net;
 
 import java.net.ProtocolFamily;
+import java.net.SocketException;
 import java.net.SocketImpl;
 import java.net.SocketImplFactory;
 import java.net.StandardProtocolFamily;
@@ -38,7 +39,7 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
     }
 
     @Override
-    public ServerSocketChannel openServerSocketChannel(ProtocolFamily family) {
+    public ServerSocketChannel openServerSocketChannel(ProtocolFamily family) throws SocketException {
         requireTcp(family);
         return openServerSocketChannel();
     }
@@ -49,29 +50,29 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
     }
 
     @Override
-    public SocketChannel openSocketChannel(ProtocolFamily family) {
+    public SocketChannel openSocketChannel(ProtocolFamily family) throws SocketException {
         requireTcp(family);
         return openSocketChannel();
     }
 
-    private void requireTcp(ProtocolFamily family) {
+    private void requireTcp(ProtocolFamily family) throws SocketException {
         if (family == StandardProtocolFamily.UNIX) {
             throw caller.get().refuse(SocketOwner.OTHER_SOCKET);
         }
     }
 
     @Override
-    public DatagramChannel openDatagramChannel() {
+    public DatagramChannel openDatagramChannel() throws SocketException {
         throw caller.get().refuse(SocketOwner.OTHER_SOCKET);
     }
 
     @Override
-    public DatagramChannel openDatagramChannel(ProtocolFamily family) {
+    public DatagramChannel openDatagramChannel(ProtocolFamily family) throws SocketException {
         return openDatagramChannel();
     }
 
     @Override
-    public Pipe openPipe() {
+    public Pipe openPipe() throws SocketException {
         throw caller.get().refuse("opened a pipe");
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Node;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 
 /** The process that opens a socket. */
 public interface SocketOwner {
@@ -14,9 +15,12 @@ public interface SocketOwner {
 
     WaitQueue newWaitQueue();
 
-    /** Called when the process connects to an address that {@linkplain TcpNetwork#mayBeReal may be real}. */
-    void unknown(InetSocketAddress address);
+    /**
+     * Called when the process connects to an address that {@linkplain TcpNetwork#mayBeReal may be real}. Returns true
+     * if no node can appear there later.
+     */
+    boolean unknown(InetSocketAddress address);
 
-    /** Reports an action that is not simulated, such as "opened a pipe", and returns the error to throw. */
-    Error refuse(String action);
+    /** Reports an action that is not simulated, such as "opened a pipe", and returns the exception to throw. */
+    SocketException refuse(String action);
 }

@@ -1,5 +1,7 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
+
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -34,6 +36,7 @@ final class SocketState {
     private InetSocketAddress bound;
     private Listener listener;
     private boolean closed;
+    private boolean denied;
 
     SocketState(SocketOwner host) {
         this.host = host;
@@ -99,7 +102,7 @@ final class SocketState {
 
     void connect(InetSocketAddress address) {
         if (host.network().mayBeReal(address)) {
-            host.unknown(address);
+            denied = host.unknown(address);
         }
         attach(host.network().connect(host.node(), bound, address));
     }
@@ -109,6 +112,7 @@ final class SocketState {
         if (!connection.isEstablished()) {
             throw new ConnectException(host.network().mayBeReal(connection.remote)
                     ? "Connection refused: no simulated node or service listens at " + connection.remote
+                            + (denied ? " " + UncontrolledBehavior.REFUSED : "")
                     : "Connection refused");
         }
     }

@@ -151,6 +151,11 @@ public final class TcpNetwork {
         return nodeAt(address.getAddress()).isEmpty() && !wasBound(address.getPort());
     }
 
+    /** Returns true if an address belongs to a service, or to a node whose machine has power. */
+    public boolean isUp(InetAddress address) {
+        return nodeAt(address).map(node -> !Segment.isOff(node)).orElseGet(() -> names.containsValue(address));
+    }
+
     private Optional<Node> nodeAt(InetAddress address) {
         return nodes.stream().filter(node -> addressOf(node).equals(address)).findFirst();
     }

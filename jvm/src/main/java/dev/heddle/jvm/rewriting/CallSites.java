@@ -13,6 +13,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -59,11 +60,12 @@ final class CallSites implements Opcodes {
             call.name = "identityHashCode";
             call.desc = "(Ljava/lang/Object;)I";
         }
-        boolean callsSuper = call.getOpcode() == INVOKESPECIAL && !call.owner.equals(type.name);
+        boolean constructs = call.name.equals("<init>");
+        boolean callsSuper = call.getOpcode() == INVOKESPECIAL && !constructs && !call.owner.equals(type.name);
         if (callsSuper || handlers.named(call.name).isEmpty()) {
             return;
         }
-        List<Type> values = Code.values(call.owner, call.desc, call.getOpcode() == INVOKESTATIC);
+        List<Type> values = Code.values(call.owner, call.desc, constructs || call.getOpcode() == INVOKESTATIC);
         Interception before = find(Interception.Kind.BEFORE_CALL, call.owner, call.name, values);
         if (before != null) {
             int copies = before.handler().getParameterCount();
@@ -109,10 +111,30 @@ final class CallSites implements Opcodes {
         }
     }
 
+    /** Diverts an access to a static field of the JDK that belongs to a process; see {@link Intercept.Field}. */
+    void divertField(MethodNode method, FieldInsnNode access) {
+        for (Interception one : handlers.named(access.name)) {
+            if (one.kind() == Interception.Kind.FIELD && one.owner().equals(access.owner)) {
+                boolean reads = access.getOpcode() == GETSTATIC;
+                InsnList code = Code.of(new LdcInsnNode(access.owner + "." + access.name),
+                        calls.apply(reads ? one.handler() : one.guard()));
+                code.add(Code.cast(one.handler(), Type.getType(access.desc)));
+                if (reads) {
+                    method.instructions.insert(access, code);
+                } else {
+                    code.insert(new FieldInsnNode(GETSTATIC, access.owner, access.name, access.desc));
+                    method.instructions.insertBefore(access, code);
+                }
+                recordMatch(one);
+            }
+        }
+    }
+
     private Interception find(Interception.Kind kind, String owner, String name, List<Type> values) {
         Intercept.Callers others = classes == null ? Intercept.Callers.CODE_UNDER_TEST : Intercept.Callers.JDK;
         for (Interception one : handlers.named(name)) {
-            if (one.kind() == kind && one.callers() != others && one.accepts(values) && inherits(owner, one.owner())) {
+            if (one.kind() == kind && one.callers() != others && one.accepts(values)
+                    && (name.equals("<init>") ? owner.equals(one.owner()) : inherits(owner, one.owner()))) {
                 recordMatch(one);
                 return one;
             }

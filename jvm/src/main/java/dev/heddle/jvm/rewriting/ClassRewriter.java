@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
@@ -30,6 +32,7 @@ public final class ClassRewriter implements Opcodes {
     private final Handlers handlers;
     private final Classes classes;
     private final CallSites callSites;
+    private final EnumConstants enums;
     private final StaticFields statics;
     private final PreemptionPoints points;
 
@@ -49,7 +52,8 @@ public final class ClassRewriter implements Opcodes {
         this.handlers = handlers;
         this.classes = classes;
         callSites = new CallSites(handlers, classes, Code::call);
-        statics = new StaticFields(handlers, classes);
+        enums = new EnumConstants(handlers, classes);
+        statics = new StaticFields(handlers, classes, enums);
         points = new PreemptionPoints(handlers, classes);
     }
 
@@ -77,7 +81,7 @@ public final class ClassRewriter implements Opcodes {
 
     /** @param reduced the detail of the methods that were too large, by their names and descriptors */
     private byte[] rewrite(byte[] bytes, Map<String, Detail> reduced, Detail others) {
-        ClassNode type = Code.read(bytes, 0);
+        ClassNode type = Code.read(bytes, ClassReader.EXPAND_FRAMES);
         if ((type.version & 0xFFFF) < V1_5) {
             // Older classes cannot have classes as constants.
             type.version = V1_5;
@@ -85,6 +89,9 @@ public final class ClassRewriter implements Opcodes {
         MethodReferences.expand(type, callSites::intercepts);
         Scope scope = classes.scope(type.name);
         boolean perProcess = statics.arePerProcess(type);
+        if (enums.belongsToProcess(type.name)) {
+            enums.rewrite(type);
+        }
         MethodNode initializer = StaticFields.initializer(type);
         for (MethodNode method : type.methods) {
             if (method.instructions.size() > 0) {
@@ -109,9 +116,10 @@ public final class ClassRewriter implements Opcodes {
         boolean applicationOrLibrary = scope.compareTo(Scope.LIBRARY) >= 0;
         if (applicationOrLibrary) {
             skipHandlersAfterCrash(method);
+            useLocksOfProcess(method);
         }
         if ((method.access & ACC_SYNCHRONIZED) != 0) {
-            synchronizeByBlock(type, method);
+            synchronizeByBlock(type, method, applicationOrLibrary);
         }
         if (scope == Scope.APPLICATION && detail == Detail.FULL) {
             points.markPreemptions(type, method);
@@ -124,12 +132,19 @@ public final class ClassRewriter implements Opcodes {
     }
 
     /** Turns a synchronized method into a block, because no code can run before the JVM takes a method's lock. */
-    private static void synchronizeByBlock(ClassNode type, MethodNode method) {
+    private void synchronizeByBlock(ClassNode type, MethodNode method, boolean lockOfProcess) {
         method.access &= ~ACC_SYNCHRONIZED;
-        Supplier<AbstractInsnNode> lock = () -> Code.isStatic(method.access)
-                ? new LdcInsnNode(Type.getObjectType(type.name))
-                : new VarInsnNode(ALOAD, 0);
-        InsnList enter = Code.of(lock.get(), new InsnNode(MONITORENTER));
+        boolean isStatic = Code.isStatic(method.access);
+        IntFunction<InsnList> onLock = opcode -> {
+            InsnList code =
+                    Code.of(isStatic ? new LdcInsnNode(Type.getObjectType(type.name)) : new VarInsnNode(ALOAD, 0));
+            if (lockOfProcess && (isStatic || (type.access & ACC_ENUM) != 0)) {
+                code.add(call(Handlers.Fixed.LOCK_OF));
+            }
+            code.add(new InsnNode(opcode));
+            return code;
+        };
+        InsnList enter = onLock.apply(MONITORENTER);
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof LineNumberNode first) {
                 LabelNode start = new LabelNode();
@@ -137,7 +152,21 @@ public final class ClassRewriter implements Opcodes {
                 break;
             }
         }
-        Code.surround(type, method, enter, () -> Code.of(lock.get(), new InsnNode(MONITOREXIT)));
+        Code.surround(type, method, enter, () -> onLock.apply(MONITOREXIT));
+    }
+
+    /**
+     * Replaces the lock of each block by that of the process, before the compiler's code stores the lock for the end
+     * of the block.
+     */
+    private void useLocksOfProcess(MethodNode method) {
+        for (AbstractInsnNode enter : method.instructions.toArray()) {
+            if (enter.getOpcode() == MONITORENTER && enter.getPrevious() instanceof VarInsnNode store
+                    && store.getOpcode() == ASTORE && store.getPrevious().getOpcode() == DUP
+                    && Code.isOnlyAnObject(store)) {
+                method.instructions.insertBefore(store.getPrevious(), call(Handlers.Fixed.LOCK_OF));
+            }
+        }
     }
 
     /** Lets {@code catch} and {@code finally} blocks pass on the error that ends the code of a crashed node. */

@@ -1,11 +1,13 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.SpecialCase;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
@@ -29,17 +31,21 @@ public final class Classes {
         return scopes.apply(name);
     }
 
-    /** Returns a class without its code, or null if it is missing. */
+    /** Returns a class, or null if it is missing. Only enums and synthetic classes have their code. */
     ClassNode outline(String name) {
         Optional<ClassNode> known = outlines.get(name);
         if (known == null) {
             byte[] read = bytes.apply(name);
-            known = read == null
-                    ? Optional.empty()
-                    : Optional.of(Code.read(read, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG));
+            known = Optional.ofNullable(read).map(Classes::outline);
             outlines.put(name, known);
         }
         return known.orElse(null);
+    }
+
+    private static ClassNode outline(byte[] bytes) {
+        ClassNode type = Code.read(bytes, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        boolean needsCode = (type.access & (Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC)) != 0;
+        return needsCode ? Code.read(bytes, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG) : type;
     }
 
     /** Returns true if a class is the ancestor or one of its subclasses. */
@@ -64,20 +70,27 @@ public final class Classes {
      * as libraries.
      */
     Declared field(FieldInsnNode instruction) {
-        String name = instruction.owner;
-        while (name != null
-                && (scope(name).compareTo(Scope.LIBRARY) >= 0 || SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(name))) {
-            ClassNode type = outline(name);
-            if (type == null) {
-                return null;
-            }
-            for (FieldNode field : type.fields) {
-                if (field.name.equals(instruction.name)) {
-                    return new Declared(type, field);
-                }
-            }
-            name = type.superName;
+        return field(instruction.owner, instruction);
+    }
+
+    private Declared field(String owner, FieldInsnNode instruction) {
+        boolean known = owner != null
+                && (scope(owner).compareTo(Scope.LIBRARY) >= 0 || SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(owner));
+        ClassNode type = known ? outline(owner) : null;
+        if (type == null) {
+            return null;
         }
-        return null;
+        for (FieldNode field : type.fields) {
+            if (field.name.equals(instruction.name)) {
+                return new Declared(type, field);
+            }
+        }
+        for (String name : instruction.getOpcode() == Opcodes.GETSTATIC ? type.interfaces : List.<String>of()) {
+            Declared inherited = field(name, instruction);
+            if (inherited != null) {
+                return inherited;
+            }
+        }
+        return field(type.superName, instruction);
     }
 }

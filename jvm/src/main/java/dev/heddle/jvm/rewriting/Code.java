@@ -117,6 +117,14 @@ final class Code implements Opcodes {
         list.add(load(values.subList(0, copies), method.maxLocals));
         list.add(use);
         list.add(load(values, method.maxLocals));
+        local = method.maxLocals;
+        for (Type value : values) {
+            if (value.getSort() >= Type.ARRAY) {
+                // The variable must not keep its object from being collected.
+                list.add(of(new InsnNode(ACONST_NULL), new VarInsnNode(ASTORE, local)));
+            }
+            local += value.getSize();
+        }
         return list;
     }
 
@@ -141,11 +149,30 @@ final class Code implements Opcodes {
         if (hasFrames(type)) {
             Object[] locals = isStatic(method.access) ? new Object[0] : new Object[] {type.name};
             method.instructions.add(
-                    new FrameNode(F_FULL, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
+                    new FrameNode(F_NEW, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
         }
         method.instructions.add(failed);
         method.instructions.add(new InsnNode(ATHROW));
         method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
+    }
+
+    /**
+     * Returns true if the next expanded frame declares a variable as {@code Object}, so that it can hold any object.
+     * That is how javac and kotlinc declare the lock of a block.
+     */
+    static boolean isOnlyAnObject(VarInsnNode store) {
+        AbstractInsnNode next = store;
+        while (next != null && !(next instanceof FrameNode)) {
+            next = next.getNext();
+        }
+        int slot = 0;
+        for (Object local : next == null ? List.of() : ((FrameNode) next).local) {
+            if (slot == store.var) {
+                return local.equals(OBJECT.getInternalName());
+            }
+            slot += local == LONG || local == DOUBLE ? 2 : 1;
+        }
+        return next == null;
     }
 
     static boolean hasFrames(ClassNode type) {

@@ -14,6 +14,11 @@ public final class Handlers {
     enum Fixed {
         IS_SIMULATED("isSimulated"),
         ENTER_MONITOR("enterMonitor"),
+        LOCK_OF("lockOf"),
+        ENUM_CONSTANT("enumConstant"),
+        NAME_CONSTANT("nameConstant"),
+        READ_INTERFACE_FIELD("readInterfaceField"),
+        WRITE_INTERFACE_FIELD("writeInterfaceField"),
         USE_STATICS("useStatics"),
         BEGIN_INITIALIZER("beginInitializer"),
         END_INITIALIZER("endInitializer"),
@@ -21,6 +26,7 @@ public final class Handlers {
         CAUGHT("caught"),
         REPEAT("repeat"),
         POLL("poll"),
+        TICK("tick"),
         OPERATION("operation"),
         ACCESS("access");
 

@@ -28,7 +28,10 @@ public final class Intercept {
         Callers by() default Callers.ALL;
     }
 
-    /** Runs before each call, on every thread. The intercepting method may leave out the last parameters. */
+    /**
+     * Runs before each call, on every thread. The intercepting method may leave out the last parameters. For a
+     * constructor, it does not get the new object.
+     */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface BeforeCall {
         String[] value();
@@ -67,6 +70,18 @@ public final class Intercept {
 
         /** The method that decides if a call is replaced; see {@link Body#when}. */
         String when() default "";
+    }
+
+    /**
+     * Diverts the JDK's accesses to one of its static fields of a reference type, on every thread. The intercepting
+     * method takes the real value and the field's name, and returns the value that is read.
+     */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Field {
+        String[] value();
+
+        /** The method that takes a new value, the real value and the field's name, and returns the value to assign. */
+        String assignedBy();
     }
 
     /** Replaces the value that is read from a static field. The method gets the real value, on every thread. */

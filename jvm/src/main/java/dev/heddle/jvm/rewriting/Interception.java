@@ -10,14 +10,14 @@ import org.objectweb.asm.Type;
  * One member of the JDK that is intercepted, as an annotation of {@link Intercept} describes it.
  *
  * @param owner the name of the member's class, with slashes
- * @param guard the method that decides if a body is replaced, or null
+ * @param guard the method that decides if a body or call is replaced, or that assigns a field, or null
  * @param required the declaration that must match in every JDK, or null
  */
 record Interception(
         Kind kind, String owner, String name, Method handler, Method guard, Intercept.Callers callers,
         String required) {
     enum Kind {
-        CALL, BEFORE_CALL, BODY, BEFORE_BODY, NATIVE, READ
+        CALL, BEFORE_CALL, BODY, BEFORE_BODY, NATIVE, FIELD, READ
     }
 
     /**
@@ -41,6 +41,9 @@ record Interception(
                 } else if (annotation instanceof Intercept.Native call) {
                     Method guard = call.when().isEmpty() ? defaultGuard : method(type, call.when());
                     add(found, Kind.NATIVE, call.value(), method, guard, Intercept.Callers.JDK);
+                } else if (annotation instanceof Intercept.Field field) {
+                    add(found, Kind.FIELD, field.value(), method, method(type, field.assignedBy()),
+                            Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Read read) {
                     add(found, Kind.READ, read.value(), method, null, read.by());
                 }

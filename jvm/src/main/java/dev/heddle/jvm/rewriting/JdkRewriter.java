@@ -30,10 +30,11 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The package of the classes that run tasks. */
     private static final String TASKS = "java/util/concurrent/";
     /**
-     * Further classes in which calls and locks are intercepted, including their nested classes. They read clocks or
-     * hash objects.
+     * Further classes in which calls and locks are intercepted, including their nested classes. They read clocks,
+     * hash objects or wait.
      */
     private static final Set<String> CALLERS = Set.of(
+            "java/io/PipedInputStream", "java/io/PipedOutputStream", "java/io/PipedReader", "java/io/PipedWriter",
             "java/lang/Enum", "java/lang/Object", "java/lang/Thread", "java/time/Clock", "java/util/AbstractList",
             "java/util/AbstractMap", "java/util/AbstractSet", "java/util/ArrayList", "java/util/Arrays",
             "java/util/Calendar", "java/util/Collections", "java/util/Date", "java/util/GregorianCalendar",
@@ -204,7 +205,11 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     boolean isRewritten(ClassLoader loader, String name) {
         return (loader == null || loader == ClassLoader.getPlatformClassLoader())
-                && (owners.contains(name) || isCaller(name) || callersOfNatives.contains(outermost(name)));
+                && (owners.contains(name) || isCaller(name) || callsNatives(name));
+    }
+
+    boolean callsNatives(String name) {
+        return callersOfNatives.contains(outermost(name));
     }
 
     private static boolean isCaller(String name) {
@@ -229,7 +234,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     private byte[] rewrite(String name, byte[] original) {
-        byte[] bytes = callersOfNatives.contains(outermost(name)) ? nativeCalls.rewrite(original) : original;
+        byte[] bytes = callsNatives(name) ? nativeCalls.rewrite(original) : original;
         ClassNode type = Code.read(bytes, 0);
         boolean caller = isCaller(type.name);
         for (MethodNode method : type.methods) {
@@ -241,7 +246,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 if (type.name.startsWith(TASKS)) {
                     passOnCrashes(method);
                 }
-                replaceReads(method);
+                replaceAccesses(method);
                 interceptBody(type, method);
             } else if ((method.access & ACC_NATIVE) != 0) {
                 interceptBody(type, method);
@@ -264,10 +269,13 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private void replaceReads(MethodNode method) {
+    private void replaceAccesses(MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction.getOpcode() == GETSTATIC) {
                 callSites.replaceRead(method, (FieldInsnNode) instruction);
+            }
+            if (instruction.getOpcode() == GETSTATIC || instruction.getOpcode() == PUTSTATIC) {
+                callSites.divertField(method, (FieldInsnNode) instruction);
             }
         }
     }

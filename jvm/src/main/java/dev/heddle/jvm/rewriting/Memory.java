@@ -1,6 +1,7 @@
 package dev.heddle.jvm.rewriting;
 
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Field;
 
 /** The methods of the JDK's internal {@code Unsafe} that Heddle needs. Available once the agent is installed. */
 public interface Memory {
@@ -30,6 +31,14 @@ public interface Memory {
     boolean compareAndSetLong(Object object, long offset, long expected, long value);
 
     void putBoolean(Object object, long offset, boolean value);
+
+    Object staticFieldBase(Field field);
+
+    long staticFieldOffset(Field field);
+
+    void putByte(Object object, long offset, byte value);
+
+    void putShort(Object object, long offset, short value);
 
     void putInt(Object object, long offset, int value);
 

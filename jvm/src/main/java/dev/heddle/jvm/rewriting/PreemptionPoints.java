@@ -34,7 +34,7 @@ final class PreemptionPoints implements Opcodes {
         this.classes = classes;
     }
 
-    /** Marks the end of each loop, and the operations by which a loop can notice the work of another thread. */
+    /** Marks the end of each loop, and the operations by which a loop can notice another thread or the time. */
     void markLoops(MethodNode method) {
         Set<LabelNode> earlier = new HashSet<>();
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
@@ -44,6 +44,8 @@ final class PreemptionPoints implements Opcodes {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.REPEAT)));
             } else if (isPoll(instruction)) {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.POLL)));
+            } else if (instruction instanceof MethodInsnNode call && call.name.equals("nanoTime")) {
+                method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.TICK)));
             }
         }
     }

@@ -13,6 +13,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -41,23 +42,33 @@ public final class StaticFields implements Opcodes {
     private static final List<Class<?>> BOXES = List.of(Void.class, Boolean.class, Character.class, Byte.class,
             Short.class, Integer.class, Float.class, Long.class, Double.class);
 
+    private final Handlers handlers;
     private final Classes classes;
-    private final Method use;
+    private final EnumConstants enums;
 
-    StaticFields(Handlers handlers, Classes classes) {
+    StaticFields(Handlers handlers, Classes classes, EnumConstants enums) {
+        this.handlers = handlers;
         this.classes = classes;
-        use = handlers.get(Handlers.Fixed.USE_STATICS);
+        this.enums = enums;
     }
 
-    /**
-     * Returns true if each process has its own copy of a class's static fields. The constants of an enum have to stay
-     * identical, and the fields of an interface cannot be assigned.
-     */
+    /** Returns true if each process has its own copy of a class's static fields. */
     boolean arePerProcess(ClassNode type) {
-        boolean eligible = classes.scope(type.name).compareTo(Scope.LIBRARY) >= 0
-                || SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(type.name);
-        return eligible && (type.access & (ACC_ENUM | ACC_INTERFACE | ACC_SYNTHETIC)) == 0
-                && (initializer(type) != null || !variables(type).isEmpty());
+        if (classes.scope(type.name).compareTo(Scope.LIBRARY) < 0
+                && !SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(type.name)
+                || initializer(type) == null && variables(type).isEmpty()) {
+            return false;
+        } else if ((type.access & ACC_ENUM) != 0) {
+            return enums.belongsToProcess(type.name);
+        } else if ((type.access & ACC_SYNTHETIC) != 0) {
+            return classes.outline(type.name) != null && enums.isSwitchTable(type.name);
+        }
+        // Before Java 8, an interface cannot have the methods that it would need.
+        return !isInterface(type) || (type.version & 0xFFFF) >= V1_8;
+    }
+
+    private static boolean isInterface(ClassNode type) {
+        return (type.access & ACC_INTERFACE) != 0;
     }
 
     static MethodNode initializer(ClassNode type) {
@@ -80,23 +91,39 @@ public final class StaticFields implements Opcodes {
      */
     void guardAccesses(MethodNode method, boolean atEntry) {
         Set<String> guarded = new HashSet<>();
-        AbstractInsnNode first = method.instructions.getFirst();
+        LabelNode start = new LabelNode();
+        method.instructions.insert(start);
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction instanceof FieldInsnNode access && isPerProcess(access)
-                    && (!atEntry || guarded.add(access.owner))) {
-                method.instructions.insertBefore(atEntry ? first : access, guard(access.owner));
+            if (instruction instanceof FieldInsnNode access && isPerProcess(access)) {
+                if (isInterface(classes.field(access).type())) {
+                    method.instructions.insert(access, accessInInterface(access));
+                    method.instructions.remove(access);
+                } else if (!atEntry || guarded.add(access.owner)) {
+                    method.instructions.insertBefore(atEntry ? start : access, guard(access.owner));
+                }
             }
         }
     }
 
     private boolean isPerProcess(FieldInsnNode access) {
-        boolean isStatic = access.getOpcode() == GETSTATIC || access.getOpcode() == PUTSTATIC;
-        Classes.Declared declared = isStatic ? classes.field(access) : null;
-        return declared != null && isVariable(declared.field()) && arePerProcess(declared.type());
+        Classes.Declared declared = classes.field(access);
+        return declared != null && (declared.is(ACC_STATIC)
+                ? isVariable(declared.field()) && arePerProcess(declared.type())
+                : enums.belongsToProcess(declared.type().name));
+    }
+
+    /** Returns the replacement of an access to the field of an interface, which cannot be assigned twice. */
+    private InsnList accessInInterface(FieldInsnNode access) {
+        boolean reads = access.getOpcode() == GETSTATIC;
+        InsnList code = reads ? Code.of() : box(access.desc);
+        code.add(Code.of(new LdcInsnNode(Type.getObjectType(access.owner)), new LdcInsnNode(access.name), Code.call(
+                handlers.get(reads ? Handlers.Fixed.READ_INTERFACE_FIELD : Handlers.Fixed.WRITE_INTERFACE_FIELD))));
+        code.add(reads ? unbox(access.desc) : Code.of());
+        return code;
     }
 
     private InsnList guard(String type) {
-        return Code.of(new LdcInsnNode(Type.getObjectType(type)), Code.call(use));
+        return Code.of(new LdcInsnNode(Type.getObjectType(type)), Code.call(handlers.get(Handlers.Fixed.USE_STATICS)));
     }
 
     /** Rewrites a class whose static fields {@linkplain #arePerProcess belong to a process}. */
@@ -107,17 +134,19 @@ public final class StaticFields implements Opcodes {
         } else {
             for (MethodNode method : type.methods) {
                 boolean entry = Code.isStatic(method.access) || method.name.equals("<init>");
-                if (entry && method != initializer && method.instructions.size() > 0) {
+                if (entry && method != initializer && !method.name.equals(EnumConstants.CLASSES)
+                        && method.instructions.size() > 0) {
                     method.instructions.insert(guard(type.name));
                 }
             }
             initializer.name = INITIALIZE;
             initializer.access = GENERATED;
         }
-        List<FieldNode> fields = variables(type);
+        List<FieldNode> fields = isInterface(type) ? List.of() : variables(type);
         // Scala 2.12 does not declare the field of a singleton object as final.
         boolean allFinal = fields.stream()
-                .allMatch(field -> (field.access & ACC_FINAL) != 0 || field.name.equals("MODULE$"));
+                .allMatch(field -> (field.access & ACC_FINAL) != 0 || field.name.equals("MODULE$"))
+                && ((type.access & ACC_ENUM) == 0 || enums.hasFinalFields(type));
         fields.forEach(field -> field.access &= ~ACC_FINAL);
         add(type, ARE_FINAL, "()Z", Code.of(new InsnNode(allFinal ? ICONST_1 : ICONST_0), new InsnNode(IRETURN)));
         add(type, SAVE, "()[Ljava/lang/Object;", save(type, fields));
@@ -136,11 +165,7 @@ public final class StaticFields implements Opcodes {
             FieldNode field = fields.get(i);
             code.add(Code.of(new InsnNode(DUP), new LdcInsnNode(i),
                     new FieldInsnNode(GETSTATIC, type.name, field.name, field.desc)));
-            Type box = box(field);
-            if (box != null) {
-                code.add(new MethodInsnNode(INVOKESTATIC, box.getInternalName(), "valueOf",
-                        Type.getMethodDescriptor(box, Type.getType(field.desc))));
-            }
+            code.add(box(field.desc));
             code.add(new InsnNode(AASTORE));
         }
         code.add(new InsnNode(ARETURN));
@@ -151,23 +176,35 @@ public final class StaticFields implements Opcodes {
         InsnList code = new InsnList();
         for (int i = 0; i < fields.size(); i++) {
             FieldNode field = fields.get(i);
-            Type value = Type.getType(field.desc);
-            Type box = box(field);
-            code.add(Code.of(new VarInsnNode(ALOAD, 0), new LdcInsnNode(i), new InsnNode(AALOAD),
-                    new TypeInsnNode(CHECKCAST, (box == null ? value : box).getInternalName())));
-            if (box != null) {
-                code.add(new MethodInsnNode(INVOKEVIRTUAL, box.getInternalName(), value.getClassName() + "Value",
-                        Type.getMethodDescriptor(value)));
-            }
+            code.add(Code.of(new VarInsnNode(ALOAD, 0), new LdcInsnNode(i), new InsnNode(AALOAD)));
+            code.add(unbox(field.desc));
             code.add(new FieldInsnNode(PUTSTATIC, type.name, field.name, field.desc));
         }
         code.add(new InsnNode(RETURN));
         return code;
     }
 
-    /** Returns the class that boxes a field's values, or null if they are references. */
-    private static Type box(FieldNode field) {
-        int sort = Type.getType(field.desc).getSort();
-        return sort < Type.ARRAY ? Type.getType(BOXES.get(sort)) : null;
+    /** Returns the instructions that turn a value of a type into an object. */
+    private static InsnList box(String descriptor) {
+        Type value = Type.getType(descriptor);
+        if (value.getSort() >= Type.ARRAY) {
+            return Code.of();
+        }
+        Type box = Type.getType(BOXES.get(value.getSort()));
+        return Code.of(
+                new MethodInsnNode(INVOKESTATIC, box.getInternalName(), "valueOf",
+                        Type.getMethodDescriptor(box, value)));
+    }
+
+    /** Returns the instructions that turn an object into a value of a type. */
+    private static InsnList unbox(String descriptor) {
+        Type value = Type.getType(descriptor);
+        if (value.getSort() >= Type.ARRAY) {
+            return Code.of(new TypeInsnNode(CHECKCAST, value.getInternalName()));
+        }
+        String box = Type.getInternalName(BOXES.get(value.getSort()));
+        return Code.of(new TypeInsnNode(CHECKCAST, box),
+                new MethodInsnNode(INVOKEVIRTUAL, box, value.getClassName() + "Value",
+                        Type.getMethodDescriptor(value)));
     }
 }

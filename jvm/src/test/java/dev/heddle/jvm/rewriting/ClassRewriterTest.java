@@ -60,7 +60,7 @@ class ClassRewriterTest implements Opcodes {
     @ParameterizedTest
     @ValueSource(ints = {V1_1, V1_4, V1_5, V1_6, V1_7, V17})
     void classesOfAllVersions(int version) throws ReflectiveOperationException {
-        assertEquals("1 at 2s\n1 at 4s", storyOfTwoNodes(generate(version, ACC_SYNCHRONIZED, code -> {
+        assertEquals("1 at 2s\n1 at 2s", storyOfTwoNodes(generate(version, ACC_SYNCHRONIZED, code -> {
             increment(code);
             sleep(code);
         })));

@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.failure.UncontrolledBehavior;
+
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.suite.TestFailure;
@@ -86,11 +88,16 @@ final class ClassRun {
         if (tally.failing != null) {
             return failure(test, tally);
         } else if (tally.rejection != null) {
-            String what = tally.rejection.what().replaceFirst("^" + TestProgram.NODE + " ", "the test ");
-            return of(test, Kind.REJECTED, tally, "cannot be controlled: " + what,
+            return of(test, Kind.REJECTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
-        return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "", List.of());
+        UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
+        return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
+                denial == null ? List.of() : List.of("refused: " + inWordsOfTest(denial)));
+    }
+
+    private static String inWordsOfTest(UncontrolledBehavior behavior) {
+        return behavior.what().replaceFirst("^" + TestProgram.NODE + " ", "the test ");
     }
 
     private TestVerdict failure(String test, TestTally tally) {

@@ -95,7 +95,7 @@ class SuiteRunTest {
     @Test
     void aRejectedFixtureRejectsItsTests() {
         Map<String, TestVerdict> verdicts = test("NeedsADatabase", 3, RunControl.NONE);
-        assertSays("started a process", verdicts.get(TestProgress.FIXTURE));
+        assertSays("started the program docker", verdicts.get(TestProgress.FIXTURE));
         assertOutcome(Kind.REJECTED, verdicts.get("readsARow"));
     }
 
@@ -109,7 +109,7 @@ class SuiteRunTest {
         assertSays("Endless.java:", verdicts.get("computesForever"));
         assertOutcome(Kind.FAILED, verdicts.get("napsForever"));
         assertSays("livelock: the test has kept a core busy", verdicts.get("napsForever"));
-        assertOutcome(Kind.REJECTED, verdicts.get("needsTheRealYear"));
+        assertOutcome(Kind.REJECTED, verdicts.get("needsTheRealDate"));
         assertOutcome(Kind.PASSED, verdicts.get("passes"));
         assertFalse(isInTest("Endless"));
     }
@@ -123,7 +123,7 @@ class SuiteRunTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1h")
     void aStopEndsATestThatComputes() {
         AtomicBoolean stopped = new AtomicBoolean();
-        assertEquals(Map.of(), test("Endless#needsTheRealYear", 1, new RunControl() {
+        assertEquals(Map.of(), test("Endless#needsTheRealDate", 1, new RunControl() {
             @Override
             public boolean stopRequested() {
                 stopped.compareAndSet(false, isInTest("Endless"));

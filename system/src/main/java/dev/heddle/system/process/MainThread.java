@@ -64,6 +64,7 @@ final class MainThread {
             } else if (!isScenarioAtFault()) {
                 throw MainThread.<RuntimeException>unchecked(thrown);
             }
+            rejectIfRefused();
             String output = recentOutput("");
             throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         } finally {
@@ -91,7 +92,16 @@ final class MainThread {
     /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
     void exits(int status) {
         if (status != 0 && isScenarioAtFault()) {
+            rejectIfRefused();
             throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput("; "));
+        }
+    }
+
+    /** Ends a failed start as rejected if a call has been refused, because the application may have needed it. */
+    private void rejectIfRefused() {
+        if (!port.refusals().isEmpty()) {
+            port.uncontrolled(port.refusals().get(port.refusals().size() - 1));
+            throw new PowerLoss();
         }
     }
 

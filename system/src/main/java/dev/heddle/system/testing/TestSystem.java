@@ -71,6 +71,7 @@ final class TestSystem implements TargetSystem {
         process.runsAlone(Map.of());
         plugin.accept(process, program);
         process.onRefusal(progress::refused);
+        process.onDenial(progress::denied);
         process.onCatch(world.log().recording() ? this::caught : null);
         jvm.becomesConcurrent();
         arm("main", world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));

@@ -23,7 +23,6 @@ public final class TestTarget implements Target {
         this.plugin = plugin;
         this.program = program;
         this.focus = focus;
-        LoggingBackend.start(program.loader());
     }
 
     @Override

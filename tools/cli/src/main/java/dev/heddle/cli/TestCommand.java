@@ -130,7 +130,7 @@ final class TestCommand extends Subcommand {
     }
 
     private void tell(List<TestVerdict> ofClass) {
-        ofClass.stream().filter(verdict -> !verdict.message().isEmpty())
+        ofClass.stream().filter(verdict -> !verdict.message().isEmpty() || !verdict.details().isEmpty())
                 .forEach(verdict -> output().paragraph(verdict.lines()));
         try {
             SuiteReports.writeXml(ofClass, reports == null ? out : reports);

@@ -9,6 +9,7 @@ import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.Year;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ class EntriesTest {
 
         @Test
         void passes() {
-            assertEquals(2000, Year.now().getValue());
+            assertEquals(LocalDate.of(2026, 1, 1), LocalDate.now());
         }
 
         @Test
@@ -108,7 +109,7 @@ class EntriesTest {
 
         @org.junit.Test
         public void passes() {
-            assertEquals(2000, Year.now().getValue());
+            assertEquals(LocalDate.of(2026, 1, 1), LocalDate.now());
         }
 
         @org.junit.Test

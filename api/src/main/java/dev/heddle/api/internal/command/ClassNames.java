@@ -136,6 +136,18 @@ final class ClassNames {
         }
     }
 
+    /**
+     * Returns the name of the static field of its own class that holds an object, or null. Returns null too if the class
+     * has a method {@code equals}, so that a copy is as good as the object.
+     */
+    static String nameOfConstant(Object value) {
+        Class<?> type = value.getClass();
+        boolean byIdentity = Stream.of(type.getMethods())
+                .anyMatch(method -> method.getName().equals("equals") && method.getDeclaringClass() == Object.class);
+        return Stream.of(type.getDeclaredFields()).map(Field::getName).sorted()
+                .filter(name -> byIdentity && constant(type, name) == value).findFirst().orElse(null);
+    }
+
     /** Returns the simple name, without the {@code $} of Scala's objects. */
     static String simpleName(Class<?> type) {
         String name = type.getSimpleName();

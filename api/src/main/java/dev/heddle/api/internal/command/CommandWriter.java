@@ -90,6 +90,10 @@ final class CommandWriter {
         if (ClassNames.singleton(value.getClass()) == value) {
             return names.of(value.getClass());
         }
+        String constant = ClassNames.nameOfConstant(value);
+        if (constant != null) {
+            return names.of(value.getClass()) + "." + constant;
+        }
         ObjectShape shape = ObjectShape.of(value.getClass());
         String name = names.of(shape.type);
         List<String> texts = new ArrayList<>();

@@ -40,6 +40,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
                 .put("causes", tally().extent().causes())
+                .put("refused", List.copyOf(tally().extent().refusals()))
                 .put("undecided", tally().undecided())
                 .put("unchecked", result.unchecked().clauses())
                 .put("faultsWithoutEffect", result.idleFaults())

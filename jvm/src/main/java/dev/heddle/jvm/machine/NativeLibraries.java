@@ -1,0 +1,95 @@
+package dev.heddle.jvm.machine;
+
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.io.Descriptors;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+
+/** Refuses native code, unless the system property {@value #ALLOWED} names its library. */
+public final class NativeLibraries {
+    /** Parts of the file names of libraries that only compute, separated by commas. */
+    private static final String ALLOWED = "heddle.allowNative";
+
+    /** The allowed names that each class loader has loaded. Later processes use the same copy. */
+    private static final Map<ClassLoader, Set<String>> LOADED = new WeakHashMap<>();
+
+    private NativeLibraries() {}
+
+    /** Returns true unless the JDK loads a part of itself, or the scenario's own code loads a library. */
+    public static boolean isOfApplication(Runtime runtime, Class<?> caller) {
+        return !caller.getModule().isNamed() && (Descriptors.usesFiles()
+                || Instructions.isSimulated() && SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName()));
+    }
+
+    @Intercept.Body(value = "java.lang.Runtime.load0", when = "isOfApplication")
+    public static void load(Runtime runtime, Class<?> caller, String path) throws IOException {
+        String allowed = allowedName(caller, path);
+        // Libraries unpack their native code into a simulated file, which the operating system cannot load.
+        byte[] code = Files.readAllBytes(Path.of(path));
+        once(caller, allowed, () -> {
+            try {
+                Path copy = Files.write(Files.createTempFile("heddle-native-", null), code);
+                try {
+                    loadReally("load0", caller, copy.toString());
+                } finally {
+                    Files.delete(copy);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot copy the native library " + path, e);
+            }
+        });
+    }
+
+    @Intercept.Body(value = "java.lang.Runtime.loadLibrary0", when = "isOfApplication")
+    public static void loadByName(Runtime runtime, Class<?> caller, String name) {
+        once(caller, allowedName(caller, name), () -> loadReally("loadLibrary0", caller, name));
+    }
+
+    /** Returns the allowed name that a library has, or throws. */
+    private static String allowedName(Class<?> caller, String library) {
+        if (SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName())) {
+            throw new UnsatisfiedLinkError("a simulation loads no native code");
+        }
+        Carrier.current().dependsOnProcess();
+        String file = library.substring(library.lastIndexOf('/') + 1);
+        return Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
+                .filter(name -> !name.isEmpty() && file.contains(name)).findFirst()
+                .orElseThrow(() -> new UnsatisfiedLinkError(Carrier.deny("loaded native code",
+                        "configure the library to use its implementation in Java; if it only computes, add a part of"
+                                + " the name " + file + " to the system property " + ALLOWED)));
+    }
+
+    private static void once(Class<?> caller, String name, Runnable load) {
+        SimulatedJvm.runOutside(() -> {
+            synchronized (LOADED) {
+                Set<String> loaded = LOADED.computeIfAbsent(caller.getClassLoader(), loader -> new HashSet<>());
+                if (!loaded.contains(name)) {
+                    load.run();
+                    loaded.add(name);
+                }
+            }
+        });
+    }
+
+    private static void loadReally(String method, Class<?> caller, String library) {
+        try {
+            Method load = Runtime.class.getDeclaredMethod(method, Class.class, String.class);
+            load.setAccessible(true);
+            load.invoke(Runtime.getRuntime(), caller, library);
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof Error error ? error : new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.story;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.Cleaner;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.ProxySelector;
+import java.net.URL;
+import java.security.Provider;
+import java.security.Security;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Each process has its own JVM and its own machine. */
+@ExtendWith(Rewritten.class)
+class OwnJvmTest {
+    private enum Registry {
+        FIRST(System.getProperty("role") == null ? "none" : System.getProperty("role")),
+        SECOND("second") {
+            private int calls;
+
+            @Override
+            int count() {
+                return ++calls;
+            }
+        };
+
+        static final Map<String, Registry> BY_LABEL = new HashMap<>();
+
+        final List<String> names = new ArrayList<>();
+        final Supplier<Registry> self = () -> this;
+        final String label;
+
+        static {
+            EnumSet.allOf(Registry.class).forEach(one -> BY_LABEL.put(one.label, one));
+        }
+
+        Registry(String label) {
+            this.label = label;
+        }
+
+        int count() {
+            return names.size();
+        }
+
+        synchronized void hold() throws InterruptedException {
+            Thread.sleep(10_000);
+        }
+    }
+
+    private interface Settings {
+        String ROLE = System.getProperty("role");
+        long LENGTH = ROLE.length();
+    }
+
+    private static final class Inheriting implements Settings {}
+
+    private static String node() {
+        return SimulatedProcess.current().node().name();
+    }
+
+    /** Returns the sorted notes of a program on two nodes. */
+    private static List<String> onTwoNodes(Simulation.Program program) {
+        List<List<String>> stories = new Simulation(2, program).stories(1, 2).stream()
+                .map(story -> story.lines().sorted().toList()).toList();
+        assertEquals(stories.get(0), stories.get(1));
+        return stories.get(0);
+    }
+
+    @Test
+    void theFieldsOfEnums() {
+        assertEquals(List.of("n1 [n1] 1 true first", "n2 [n2] 1 true first"), onTwoNodes(() -> {
+            System.setProperty("role", node());
+            Registry first = Registry.valueOf("FIRST");
+            first.names.add(node());
+            Thread.sleep(1_000);
+            note(first.label + " " + first.names + " " + Registry.SECOND.count() + " " + (first.self.get() == first)
+                    + " "
+                    + switch (Registry.BY_LABEL.get(node())) {
+                        case FIRST -> "first";
+                        case SECOND -> "second";
+                    });
+        }));
+    }
+
+    @Test
+    void theConstantsOfEnumsKeepTheirIdentity() {
+        Set<Registry> seen = new HashSet<>();
+        onTwoNodes(() -> seen.add(Registry.FIRST));
+        assertEquals(1, seen.size());
+    }
+
+    @Test
+    void theFieldsOfInterfaces() {
+        assertEquals(List.of("n1 2 n1", "n2 2 n2"), onTwoNodes(() -> {
+            System.setProperty("role", node());
+            String role = Settings.ROLE;
+            Thread.sleep(1_000);
+            note(role + " " + Inheriting.LENGTH + " " + Settings.class.getField("ROLE").get(null));
+        }));
+    }
+
+    private static synchronized void load() throws InterruptedException {
+        Thread.sleep(5_000);
+        synchronized (OwnJvmTest.class) {
+            OwnJvmTest.class.wait(5_000);
+        }
+    }
+
+    @Test
+    void theLocksOfClassesAndEnums() {
+        assertEquals(List.of("done at 20s", "done at 20s"), onTwoNodes(() -> {
+            load();
+            Registry.FIRST.hold();
+            noteTime("done");
+        }));
+    }
+
+    @Test
+    void theSettingsOfTheJdk() {
+        ProxySelector real = ProxySelector.getDefault();
+        assertEquals(List.of("null null en_US", "null null en_US"), onTwoNodes(() -> {
+            note(Security.getProvider("own") + " " + Security.getProperty("own") + " " + Locale.getDefault());
+            URL.setURLStreamHandlerFactory(protocol -> null);
+            ProxySelector.setDefault(null);
+            Security.addProvider(new Provider("own", "1", "") {});
+            Security.setProperty("own", "set");
+            assertNotNull(Security.getProvider("own"));
+        }));
+        assertSame(real, ProxySelector.getDefault());
+        assertNull(Security.getProvider("own"));
+    }
+
+    @Test
+    void theInterfacesHaveTheAddressOfTheNode() {
+        assertEquals(List.of("[n1/10.0.0.1, localhost/127.0.0.1] true", "[n2/10.0.0.2, localhost/127.0.0.1] true"),
+                onTwoNodes(() -> note(NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
+                        .toList() + " " + InetAddress.getByName(node()).isReachable(1))));
+    }
+
+    @Test
+    void theFiguresOfTheMachineFollowFromTheSeed() {
+        Simulation figures = new Simulation(() -> {
+            Thread.sleep(3_000);
+            note(List.of(ManagementFactory.getRuntimeMXBean().getName(), Runtime.getRuntime().freeMemory(),
+                    ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()));
+            assertEquals(3_000, ManagementFactory.getRuntimeMXBean().getUptime());
+        });
+        List<String> stories = figures.stories(1, 2, 1);
+        assertEquals(stories.get(0), stories.get(2));
+        assertNotEquals(stories.get(0), stories.get(1));
+        assertFalse(stories.get(0).contains("\n"), stories.get(0));
+    }
+
+    @Test
+    void computingTakesALittleTime() {
+        assertEquals("true true", story(() -> {
+            long start = System.nanoTime();
+            boolean advances = System.nanoTime() > start;
+            for (int i = 0; i < 100_000; i++) {
+                assertNotNull(Instant.now());
+            }
+            note(advances + " " + (System.nanoTime() - start < 25_000_000));
+        }));
+    }
+
+    @Test
+    void garbageIsCollectedOnlyOnRequest() {
+        assertEquals("false\ncleaned\nremoved true", story(() -> {
+            ReferenceQueue<Object> queue = new ReferenceQueue<>();
+            WeakReference<Object> weak = new WeakReference<>(new Object(), queue);
+            Cleaner.create().register(new Object(), () -> note("cleaned"));
+            start("reaper", () -> note("removed " + (queue.remove() == weak)));
+            Thread.sleep(1_000);
+            ManagementFactory.getMemoryMXBean().gc();
+            note(weak.get() == null);
+            System.gc();
+        }));
+    }
+
+    @Test
+    void aPipeWaitsInVirtualTime() {
+        assertEquals("5000", story(() -> {
+            PipedOutputStream output = new PipedOutputStream();
+            PipedInputStream input = new PipedInputStream(output);
+            start("writer", () -> {
+                output.write(new byte[5_000]);
+                output.close();
+            });
+            note(input.readAllBytes().length);
+        }));
+    }
+}
