@@ -7,6 +7,7 @@ import dev.heddle.jvm.rewriting.StaticFields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -237,8 +238,12 @@ final class ClassStatics {
 
     /** Leaves out the arrays that a compiler generates for an enum or a switch, which are never changed. */
     private Object[] withoutTables(Object[] values) {
-        return Stream.of(values).filter(value -> !type.isSynthetic()
-                && !(type.isEnum() && value != null && value.getClass().getComponentType() == type)).toArray();
+        List<Object> tables = Stream.of(type.isEnum() || type.isSynthetic() ? type.getDeclaredFields() : new Field[0])
+                .filter(field -> field.isSynthetic() && field.getType().isArray())
+                .map(field -> Memory.UNSAFE.getReference(
+                        Memory.UNSAFE.staticFieldBase(field), Memory.UNSAFE.staticFieldOffset(field)))
+                .toList();
+        return Stream.of(values).filter(value -> tables.stream().noneMatch(table -> table == value)).toArray();
     }
 
     /** Returns true if a node's own JVM has created a plain object. As a constant, it would be a lock of all nodes. */

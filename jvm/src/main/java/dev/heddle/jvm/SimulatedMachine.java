@@ -39,7 +39,7 @@ public final class SimulatedMachine {
     public SimulatedFileSystem files() {
         if (files == null) {
             SimulatedFileSystem.Host host = new SimulatedFileSystem.Host(
-                    this::disk, this::wallNanos, SimulatedJvm::runOutside);
+                    this::disk, this::wallNanos, jvm.port::nowNanos, SimulatedJvm::runOutside);
             files = new SimulatedFileSystem(host, seed(), World.EPOCH_NANOS + jvm.dateOffsetNanos - INSTALLED_NANOS);
         }
         return files;
@@ -54,6 +54,8 @@ public final class SimulatedMachine {
     void crashed() {
         if (files != null && node.hasLostPower()) {
             files.losePower(node.crashSeed());
+        } else if (files != null) {
+            files.unmapAll();
         }
     }
 

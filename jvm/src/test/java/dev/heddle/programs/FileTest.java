@@ -15,6 +15,7 @@ import dev.heddle.jvm.testing.Simulation;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandleProxies;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,5 +153,35 @@ class FileTest {
             assertTrue(Files.createFile(Path.of("settings")).toFile().setReadOnly());
             note(assertThrows(FileNotFoundException.class, () -> new FileOutputStream("settings")).getMessage());
         }));
+    }
+
+    @Test
+    void theAttributesOfARealJarStay(@TempDir Path folder) throws IOException {
+        Path jar = Files.writeString(folder.resolve("library.jar"), "real");
+        FileTime real = Files.getLastModifiedTime(jar);
+        assertEquals("1000",
+                story(() -> note(Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000)).toFile().lastModified())));
+        assertEquals(real, Files.getLastModifiedTime(jar));
+    }
+
+    private static final class Upload {
+        private final File file;
+
+        Upload(File file) {
+            this.file = file;
+        }
+
+        @Override
+        @SuppressWarnings({"deprecation", "removal"})
+        protected void finalize() {
+            file.delete();
+        }
+    }
+
+    @Test
+    void aFinalizerDeletesNoRealFile(@TempDir Path folder) throws IOException {
+        File file = Files.createFile(folder.resolve("upload")).toFile();
+        new Upload(file).finalize();
+        assertTrue(file.exists());
     }
 }

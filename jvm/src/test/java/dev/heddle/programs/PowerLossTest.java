@@ -121,6 +121,20 @@ class PowerLossTest {
     }
 
     @Test
+    void theMappingOfAKilledProcessReachesTheDisk() {
+        assertEquals(Set.of("a"), new Simulation(() -> {
+            int incarnation = SimulatedProcess.current().node().incarnation();
+            if (incarnation == 1) {
+                FileChannel.open(Path.of("mapped"), CREATE, READ, WRITE).map(FileChannel.MapMode.READ_WRITE, 0, 1)
+                        .put((byte) 'a');
+            } else if (incarnation == 3) {
+                note(Files.readString(Path.of("mapped")));
+            }
+        }).with(KILL, "at 2s recover n1", "at 100s crash n1 with power loss", "at 101s recover n1")
+                .distinctStories(20));
+    }
+
+    @Test
     void aCrashReleasesLocks() {
         assertEquals("true\ntrue", new Simulation(() -> note(FileChannel.open(Path.of("lock"), CREATE, WRITE).tryLock()
                 .isValid())).with(KILL, "at 2s recover n1").story());

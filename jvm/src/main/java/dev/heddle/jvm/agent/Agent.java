@@ -74,7 +74,19 @@ public final class Agent {
     /** Called by the JVM for {@code java -jar heddle.jar}. */
     public static synchronized void agentmain(String options, Instrumentation instrumentation) {
         jvm = instrumentation;
+        Set<Module> heddle = Set.of(Agent.class.getModule());
+        jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
+                Map.of("java.lang", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle, "sun.nio.fs", heddle),
+                Set.of(), Map.of());
+        hashLoadedClasses();
         shareWithMockito();
+    }
+
+    /** Gives classes their hashes before other code asks for them, which would get values that differ between runs. */
+    private static void hashLoadedClasses() {
+        for (Class<?> type : jvm.getAllLoadedClasses()) {
+            IdentityHashes.assignByName(type);
+        }
     }
 
     /**
@@ -100,12 +112,8 @@ public final class Agent {
         if (jvm == null) {
             agentmain("", attach());
         }
-        Set<Module> heddle = Set.of(Agent.class.getModule());
-        jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
-                Map.of("java.lang", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle, "sun.nio.fs", heddle),
-                Set.of(), Map.of());
         findFields();
-        Stream.of(jvm.getAllLoadedClasses()).forEach(IdentityHashes::assignByName);
+        hashLoadedClasses();
         loadWhatClassLoadingCalls();
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);

@@ -131,7 +131,8 @@ final class FileContent {
         }
     }
 
-    private void unmap() {
+    /** Moves all pages out of the native memory. */
+    void unmap() {
         for (long number : mapped) {
             byte[] page = page(number);
             if (!Arrays.equals(page, ZEROS)) {

@@ -20,6 +20,9 @@ public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink,
     /** The real file that this file shows, or null if it was created in the simulation. */
     Path origin;
 
+    /** True if the file may differ from its {@link #origin}. */
+    boolean changed;
+
     long number;
     int links;
 
@@ -31,6 +34,12 @@ public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink,
     /** Returns the number of names that the file has. */
     public int links() {
         return links;
+    }
+
+    /** Records that the bytes or attributes are about to change, so that the real file is no longer used. */
+    public Inode beforeChange() {
+        changed = true;
+        return this;
     }
 
     /** Returns the size in bytes. */

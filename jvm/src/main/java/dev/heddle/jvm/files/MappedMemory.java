@@ -12,10 +12,10 @@ import java.util.List;
  * JVM.
  */
 public final class MappedMemory {
-    private static final long MIN_BYTES = 1L << 26;
+    private static final long MIN_BYTES = 1L << 28;
 
     /** The room that is left for a file that grows and is mapped again, as a multiple of its size. */
-    private static final int GROWTH = 8;
+    private static final int GROWTH = 4;
 
     /** A real mapping begins at a page. A simulated one begins this many bytes later, and is recognized by that. */
     private static final int MARK = 512;
@@ -33,12 +33,13 @@ public final class MappedMemory {
 
     /** Returns memory with undefined contents for at least this many bytes. */
     static synchronized MappedMemory reserve(long bytes) {
+        long capacity = Math.max(MIN_BYTES, Long.highestOneBit(bytes) * GROWTH);
         for (int i = 0; i < UNUSED.size(); i++) {
-            if (UNUSED.get(i).capacity >= bytes) {
+            if (UNUSED.get(i).capacity == capacity) {
                 return UNUSED.remove(i);
             }
         }
-        return new MappedMemory(Math.max(MIN_BYTES, bytes < Integer.MAX_VALUE / GROWTH ? bytes * GROWTH : bytes));
+        return new MappedMemory(capacity);
     }
 
     static synchronized void release(List<MappedMemory> memories) {

@@ -98,7 +98,7 @@ public final class OpenFile {
         RegularFile file = regular();
         FileContent content = file.content();
         if (mode == FileChannel.MapMode.PRIVATE) {
-            MappedMemory copy = files.reserve(file, length);
+            MappedMemory copy = files.reserve(null, length);
             ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));
             content.read(at, bytes);
             copy.write(0, bytes.array());
@@ -110,7 +110,8 @@ public final class OpenFile {
         }
         long end = at + length + FileContent.PAGE_BYTES;
         boolean fits = content.memory() != null && content.memory().capacity >= end;
-        content.map(fits ? content.memory() : files.reserve(file, Math.max(end, size())), at, length, writable);
+        content.map(fits ? content.memory() : files.reserve(file, Math.max(end, size() + FileContent.PAGE_BYTES)), at,
+                length, writable);
         return content.memory().address + at;
     }
 

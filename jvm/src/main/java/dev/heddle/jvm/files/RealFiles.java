@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The files of the real machine, as far as they show through. They are only read. Their times and owners are not
- * shown, because these differ between two copies of a project.
+ * shown, because these differ between two copies of a project; but see {@link SimulatedFileSystem#isLibrary}.
  */
 final class RealFiles {
     private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
@@ -49,7 +49,7 @@ final class RealFiles {
         });
     }
 
-    /** Returns a new inode for a real folder. The temporary folder seems empty, because other programs fill it. */
+    /** Returns a new inode for a real folder. The temporary folder is listed as empty, because other programs fill it. */
     Directory directory(Path path) {
         Directory directory = shown(new Directory(this), path, 0755);
         directory.listed = path.equals(TEMPORARY);

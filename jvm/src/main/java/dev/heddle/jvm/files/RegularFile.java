@@ -2,9 +2,6 @@ package dev.heddle.jvm.files;
 
 /** A file with bytes. The bytes of a real file are read when they are first needed. */
 public final class RegularFile extends Inode {
-    /** True once the file has been opened for writing. */
-    boolean written;
-
     private final RealFiles real;
     private final long initialSize;
     private FileContent content;

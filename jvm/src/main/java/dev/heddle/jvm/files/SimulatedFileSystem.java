@@ -38,9 +38,11 @@ public final class SimulatedFileSystem {
      *
      * @param faults returns the disk whose faults the running code meets
      * @param clock the wall clock, in nanoseconds since 1970-01-01T00:00:00Z
+     * @param trueClock a clock without skew, in nanoseconds
      * @param outside runs code that has to see the real files
      */
-    public record Host(Supplier<NodeDisk> faults, LongSupplier clock, Consumer<Runnable> outside) {
+    public record Host(Supplier<NodeDisk> faults, LongSupplier clock, LongSupplier trueClock,
+            Consumer<Runnable> outside) {
         NodeDisk disk() {
             return faults.get();
         }
@@ -59,7 +61,6 @@ public final class SimulatedFileSystem {
     private final List<RegularFile> mappedFiles = new ArrayList<>();
     private long createdFiles;
     private long realFiles;
-    private boolean changed;
 
     /**
      * @param seed decides the order of listings
@@ -69,7 +70,7 @@ public final class SimulatedFileSystem {
         this.host = host;
         this.seed = seed;
         this.installedNanos = installedNanos;
-        writeBack = new WriteBack(host.clock);
+        writeBack = new WriteBack(host.trueClock);
         root = real.directory(Path.of("/"));
         root.links = 1;
         Directory devices = addEmpty(root, "dev");
@@ -119,8 +120,7 @@ public final class SimulatedFileSystem {
             return false;
         }
         try {
-            Inode inode = changed ? locate(path, true).inode() : null;
-            return !changed || inode instanceof RegularFile file && file.origin != null && !file.written
+            return locate(path, true).inode() instanceof RegularFile file && file.origin != null && !file.changed
                     && real.leadsTo(path, file.origin);
         } catch (ErrnoException missing) {
             return false;
@@ -150,9 +150,8 @@ public final class SimulatedFileSystem {
         Errno.EACCES.raiseIf(!inode.allows(
                 (writes ? Inode.WRITE : 0) | (options.contains(StandardOpenOption.READ) ? Inode.READ : 0)));
         OpenFile file = new OpenFile(this, at, options);
-        if (writes && inode instanceof RegularFile regular) {
-            changed = true;
-            regular.written = true;
+        if (writes && inode instanceof RegularFile) {
+            inode.beforeChange();
             if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
                 file.resize(0);
             }
@@ -194,7 +193,7 @@ public final class SimulatedFileSystem {
         Errno.EEXIST.raiseIf(at.inode() != null);
         at.requireChangeable();
         beforeWrite(true);
-        rename(null, at, inode);
+        changeNames(null, at, inode);
     }
 
     /** Removes a name. */
@@ -203,7 +202,7 @@ public final class SimulatedFileSystem {
         at.requireChangeable();
         requireRemovable(inode, isDirectory);
         beforeWrite(false);
-        rename(at, null, inode);
+        changeNames(at, null, inode);
     }
 
     private static void requireRemovable(Inode inode, boolean asDirectory) throws ErrnoException {
@@ -227,12 +226,12 @@ public final class SimulatedFileSystem {
                 requireRemovable(to.inode(), inode instanceof Directory);
             }
             beforeWrite(false);
-            rename(from, to, inode);
+            changeNames(from, to, inode);
         }
     }
 
     /** Takes one name from a file and gives it another, atomically. Either name may be null. */
-    private void rename(Location from, Location to, Inode inode) {
+    private void changeNames(Location from, Location to, Inode inode) {
         List<Location> places = Stream.of(from, to).filter(Objects::nonNull).toList();
         List<Inode> concerned = new ArrayList<>(List.of(inode));
         for (Location place : places) {
@@ -246,13 +245,13 @@ public final class SimulatedFileSystem {
         if (inode instanceof Directory directory && to == null) {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");
         }
-        writeBack.renamed(concerned, () -> places.forEach(place -> place.directory().set(place.name(), place.inode())));
+        writeBack.namesChanged(concerned,
+                () -> places.forEach(place -> place.directory().set(place.name(), place.inode())));
         host.disk().done(DiskPoint.Operation.WRITE);
     }
 
     /** Throws if a fault makes the next change fail. */
     void beforeWrite(boolean needsSpace) throws ErrnoException {
-        changed = true;
         host.disk().changesFiles();
         Errno.ENOSPC.raiseIf(needsSpace && freeBytes() == 0);
         Errno.EIO.raiseIf(host.disk().fails(DiskError.WRITE));
@@ -265,7 +264,11 @@ public final class SimulatedFileSystem {
 
     // ---- mapped files ----
 
-    /** Returns native memory that lasts until the end of the execution. */
+    /**
+     * Returns native memory that lasts until the end of the execution.
+     *
+     * @param file the file that the memory belongs to, or null for a private copy
+     */
     MappedMemory reserve(RegularFile file, long bytes) {
         mappedFiles.add(file);
         memories.add(MappedMemory.reserve(bytes));
@@ -275,7 +278,7 @@ public final class SimulatedFileSystem {
     /** Forces the file that is mapped at an address, if there is one. */
     public void forceMapped(long address) throws ErrnoException {
         for (int i = 0; i < memories.size(); i++) {
-            if (memories.get(i).contains(address)) {
+            if (memories.get(i).contains(address) && mappedFiles.get(i) != null) {
                 force(mappedFiles.get(i));
             }
         }
@@ -292,6 +295,11 @@ public final class SimulatedFileSystem {
         beforeWrite(false);
         writeBack.force(inode);
         host.disk().done(DiskPoint.Operation.SYNC);
+    }
+
+    /** Ends the mappings of a process that has been killed. Their pages reach the disk like written ones. */
+    public void unmapAll() {
+        mappedFiles.stream().filter(Objects::nonNull).forEach(file -> file.content().unmap());
     }
 
     /** Loses some of the changes that were not forced. */

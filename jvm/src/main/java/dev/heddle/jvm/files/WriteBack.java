@@ -38,7 +38,7 @@ final class WriteBack {
         this.clock = clock;
     }
 
-    void renamed(List<Inode> concerned, Runnable undo) {
+    void namesChanged(List<Inode> concerned, Runnable undo) {
         expire();
         journal.add(new NameChange(clock.getAsLong(), concerned, undo));
     }

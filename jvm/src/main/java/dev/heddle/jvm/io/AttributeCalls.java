@@ -145,6 +145,14 @@ public final class AttributeCalls {
         Errno.EACCES.raiseIf(!at(path).inode().allows(bits << FileCalls.OWNER_SHIFT));
     }
 
+    /** Keeps the JDK from getting the real descriptor of a jar, through which it would change the real attributes. */
+    @Intercept.BeforeBody("sun.nio.fs.UnixPath.openForAttributeAccess")
+    public static void beforeOpeningAttributes(Object path) {
+        if (usesFiles()) {
+            Unix.errorOf(() -> Descriptors.files().locate(path.toString(), true).existing().beforeChange());
+        }
+    }
+
     // ---- permissions and owners ----
 
     @Intercept.Native(value = CALL + "chmod0", when = "usesFiles")
@@ -163,7 +171,7 @@ public final class AttributeCalls {
     }
 
     private static void permit(Location at, int permissions) {
-        at.inode().permissions = permissions & 07777;
+        at.inode().beforeChange().permissions = permissions & 07777;
         at.modified();
     }
 
@@ -221,7 +229,7 @@ public final class AttributeCalls {
     }
 
     private static void setTimes(Location at, long accessedNanos, long modifiedNanos) {
-        at.inode().accessedNanos = accessedNanos;
+        at.inode().beforeChange().accessedNanos = accessedNanos;
         at.inode().modifiedNanos = modifiedNanos;
         at.modified();
     }

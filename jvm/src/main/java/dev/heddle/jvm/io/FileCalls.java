@@ -154,14 +154,14 @@ public final class FileCalls {
 
     @Intercept.Native(value = ANY + "setLastModifiedTime", when = "usesFiles")
     public static boolean setModified(Object system, File file, long millis) {
-        return succeeds(() -> inode(file).modifiedNanos = TimeUnit.MILLISECONDS.toNanos(millis));
+        return succeeds(() -> inode(file).beforeChange().modifiedNanos = TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     @Intercept.Native(value = ANY + "setPermission", when = "usesFiles")
     public static boolean permit(Object system, File file, int access, boolean enable, boolean ownerOnly) {
         int bits = access * (ownerOnly ? 0100 : 0111);
         return succeeds(() -> {
-            Inode inode = inode(file);
+            Inode inode = inode(file).beforeChange();
             inode.permissions = enable ? inode.permissions | bits : inode.permissions & ~bits;
         });
     }

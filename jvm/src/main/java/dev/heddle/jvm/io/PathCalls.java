@@ -199,7 +199,7 @@ public final class PathCalls {
         });
     }
 
-    /** Refuses special files, extended attributes, and the shortcuts of macOS. */
+    /** Fails with {@code ENOTSUP} for special files, extended attributes, and the shortcuts of macOS. */
     @Intercept.Native(value = {CALL + "mknod0", CALL + "fsetxattr0", CALL + "fremovexattr0",
         "sun.nio.fs.BsdNativeDispatcher.setattrlist0?", "sun.nio.fs.BsdNativeDispatcher.fsetattrlist0?"},
             when = "usesFiles")

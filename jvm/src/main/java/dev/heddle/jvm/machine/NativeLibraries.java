@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -22,23 +23,27 @@ public final class NativeLibraries {
     /** Parts of the file names of libraries that only compute, separated by commas. */
     private static final String ALLOWED = "heddle.allowNative";
 
-    /** The allowed names that each class loader has loaded. Later processes use the same copy. */
+    /** The libraries that each class loader has loaded. Later processes use the same copy. */
     private static final Map<ClassLoader, Set<String>> LOADED = new WeakHashMap<>();
 
     private NativeLibraries() {}
 
     /** Returns true unless the JDK loads a part of itself, or the scenario's own code loads a library. */
     public static boolean isOfApplication(Runtime runtime, Class<?> caller) {
-        return !caller.getModule().isNamed() && (Descriptors.usesFiles()
+        ClassLoader loader = caller.getClassLoader();
+        return loader != null && loader != ClassLoader.getPlatformClassLoader() && (Descriptors.usesFiles()
                 || Instructions.isSimulated() && SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName()));
     }
 
     @Intercept.Body(value = "java.lang.Runtime.load0", when = "isOfApplication")
     public static void load(Runtime runtime, Class<?> caller, String path) throws IOException {
-        String allowed = allowedName(caller, path);
+        requireAllowed(caller, path);
+        if (!Files.isRegularFile(Path.of(path))) {
+            throw new UnsatisfiedLinkError("Can't load library: " + path);
+        }
         // Libraries unpack their native code into a simulated file, which the operating system cannot load.
         byte[] code = Files.readAllBytes(Path.of(path));
-        once(caller, allowed, () -> {
+        once(caller, code.length + " bytes with the hash " + Arrays.hashCode(code), () -> {
             try {
                 Path copy = Files.write(Files.createTempFile("heddle-native-", null), code);
                 try {
@@ -54,21 +59,22 @@ public final class NativeLibraries {
 
     @Intercept.Body(value = "java.lang.Runtime.loadLibrary0", when = "isOfApplication")
     public static void loadByName(Runtime runtime, Class<?> caller, String name) {
-        once(caller, allowedName(caller, name), () -> loadReally("loadLibrary0", caller, name));
+        requireAllowed(caller, name);
+        once(caller, name, () -> loadReally("loadLibrary0", caller, name));
     }
 
-    /** Returns the allowed name that a library has, or throws. */
-    private static String allowedName(Class<?> caller, String library) {
+    private static void requireAllowed(Class<?> caller, String library) {
         if (SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName())) {
             throw new UnsatisfiedLinkError("a simulation loads no native code");
         }
         Carrier.current().dependsOnProcess();
         String file = library.substring(library.lastIndexOf('/') + 1);
-        return Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
-                .filter(name -> !name.isEmpty() && file.contains(name)).findFirst()
-                .orElseThrow(() -> new UnsatisfiedLinkError(Carrier.deny("loaded native code",
-                        "configure the library to use its implementation in Java; if it only computes, add a part of"
-                                + " the name " + file + " to the system property " + ALLOWED)));
+        if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
+                .noneMatch(name -> !name.isEmpty() && file.contains(name))) {
+            throw new UnsatisfiedLinkError(Carrier.deny("loaded native code",
+                    "configure the library to use its implementation in Java; if it only computes, add a part of the"
+                            + " name " + file + " to the system property " + ALLOWED));
+        }
     }
 
     private static void once(Class<?> caller, String name, Runnable load) {

@@ -15,8 +15,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
@@ -117,6 +119,7 @@ public final class ClassRewriter implements Opcodes {
         if (applicationOrLibrary) {
             skipHandlersAfterCrash(method);
             useLocksOfProcess(method);
+            skipFinalizer(type, method);
         }
         if ((method.access & ACC_SYNCHRONIZED) != 0) {
             synchronizeByBlock(type, method, applicationOrLibrary);
@@ -166,6 +169,20 @@ public final class ClassRewriter implements Opcodes {
                     && Code.isOnlyAnObject(store)) {
                 method.instructions.insertBefore(store.getPrevious(), call(Handlers.Fixed.LOCK_OF));
             }
+        }
+    }
+
+    /** Makes a finalizer return if the real collector calls it, because it would run outside of any process. */
+    private void skipFinalizer(ClassNode type, MethodNode method) {
+        if (method.name.equals("finalize") && method.desc.equals("()V") && !Code.isStatic(method.access)) {
+            LabelNode body = new LabelNode();
+            InsnList code = call(Handlers.Fixed.IS_SIMULATED);
+            code.add(Code.of(new JumpInsnNode(IFNE, body), new InsnNode(RETURN), body));
+            if (Code.hasFrames(type)) {
+                code.add(Code.of(new FrameNode(F_NEW, 1, new Object[] {type.name}, 0, new Object[0]),
+                        new InsnNode(NOP)));
+            }
+            method.instructions.insert(code);
         }
     }
 

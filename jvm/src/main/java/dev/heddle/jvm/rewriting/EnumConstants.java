@@ -59,7 +59,9 @@ public final class EnumConstants implements Opcodes {
 
     /** Returns true for a compiler's table for a switch on such an enum, whose creation initializes the enum. */
     boolean isSwitchTable(String name) {
-        MethodNode initializer = StaticFields.initializer(classes.outline(name));
+        ClassNode type = classes.outline(name);
+        MethodNode initializer =
+                type == null || (type.access & ACC_SYNTHETIC) == 0 ? null : StaticFields.initializer(type);
         return initializer != null && Stream.of(initializer.instructions.toArray())
                 .anyMatch(code -> code instanceof FieldInsnNode field && belongsToProcess(field.owner));
     }

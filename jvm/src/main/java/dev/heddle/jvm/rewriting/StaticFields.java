@@ -61,7 +61,7 @@ public final class StaticFields implements Opcodes {
         } else if ((type.access & ACC_ENUM) != 0) {
             return enums.belongsToProcess(type.name);
         } else if ((type.access & ACC_SYNTHETIC) != 0) {
-            return classes.outline(type.name) != null && enums.isSwitchTable(type.name);
+            return enums.isSwitchTable(type.name);
         }
         // Before Java 8, an interface cannot have the methods that it would need.
         return !isInterface(type) || (type.version & 0xFFFF) >= V1_8;
