@@ -184,4 +184,10 @@ class FileTest {
         new Upload(file).finalize();
         assertTrue(file.exists());
     }
+
+    @Test
+    void aThreadThatWaitsForChangesEndsWithItsProcess() {
+        assertEquals("",
+                new Simulation(() -> FileSystems.getDefault().newWatchService().take()).with("at 1s crash n1").story());
+    }
 }

@@ -61,6 +61,11 @@ class ApplicationsTest {
             https | | ConnectException
             outlives | | started; started
             jdkClient | | 1.08
+            hook | 2s shutdown n1 | hook; started; started; started
+            hook | 2s crash n1; 3s recover n1 | started; started; started
+            hook | 0s shutdown n1 | started; started
+            date | | 2031-05-04
+            program | | refused: n1 started the program hostname; rejected: n1 started the program hostname
             thread | | daemon false
             unreachable | | ConnectException
             database | | ConnectException; refused: n1 connected to localhost:5432

@@ -29,6 +29,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -68,9 +70,24 @@ final class Applications {
             case "https" -> Scenario.processes(1, () -> connectsTo("api.example.com", 443))
                     .uses(HttpService.unreachable("https://api.example.com"));
             case "outlives" -> Scenario.processes(1, Applications::outlivesItsSystem);
+            case "hook" -> Scenario.processes(2, Applications::hasAHook);
+            case "date" ->
+                Scenario.processes(1, Applications::writesTheDate).beginsAt(Instant.parse("2031-05-04T00:00:00Z"));
+            case "program" -> Scenario.processes(1, () -> new ProcessBuilder("hostname").start());
             case "standIn" -> usesStandIn(2);
             default -> throw new IllegalArgumentException("no such case");
         };
+    }
+
+    private static void hasAHook() {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("hook")));
+        System.out.println("started");
+        LockSupport.park();
+    }
+
+    private static void writesTheDate() {
+        System.out.println(LocalDate.now());
+        LockSupport.park();
     }
 
     private static void usesFiles(int node) throws Exception {

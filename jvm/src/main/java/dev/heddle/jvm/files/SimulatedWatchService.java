@@ -1,5 +1,7 @@
 package dev.heddle.jvm.files;
 
+import dev.heddle.jvm.net.WaitQueue;
+
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
@@ -22,11 +24,14 @@ public final class SimulatedWatchService implements WatchService {
     /** The number of events at which a key reports an overflow instead, as in the JDK. */
     private static final int MAX_EVENTS = 512;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition signaled = lock.newCondition();
+    private final WaitQueue waiting;
     private final Deque<Key> ready = new ArrayDeque<>();
     private final List<Key> keys = new ArrayList<>();
     private boolean closed;
+
+    public SimulatedWatchService(WaitQueue waiting) {
+        this.waiting = waiting;
+    }
 
     /** Watches a directory, or changes the kinds of events if it is watched already. */
     public WatchKey register(Path path, Directory directory, List<WatchEvent.Kind<?>> kinds) {
@@ -45,15 +50,10 @@ public final class SimulatedWatchService implements WatchService {
 
     @Override
     public WatchKey poll(long timeout, TimeUnit unit) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            for (long nanos = unit.toNanos(timeout); nanos > 0 && ready.isEmpty() && !closed;) {
-                nanos = signaled.awaitNanos(nanos);
-            }
-            return poll();
-        } finally {
-            lock.unlock();
+        if (!waiting.await(() -> closed || !ready.isEmpty(), unit.toNanos(timeout)) && Thread.interrupted()) {
+            throw new InterruptedException();
         }
+        return poll();
     }
 
     @Override
@@ -65,21 +65,12 @@ public final class SimulatedWatchService implements WatchService {
     public void close() {
         closed = true;
         List.copyOf(keys).forEach(Key::cancel);
-        wake();
+        waiting.signal();
     }
 
     /** Stops watching without waking any thread, because the process has ended. */
     public void abandon() {
         List.copyOf(keys).forEach(Key::cancel);
-    }
-
-    private void wake() {
-        lock.lock();
-        try {
-            signaled.signalAll();
-        } finally {
-            lock.unlock();
-        }
     }
 
     private void requireOpen() {
@@ -135,7 +126,7 @@ public final class SimulatedWatchService implements WatchService {
             if (!queued) {
                 queued = true;
                 ready.add(this);
-                wake();
+                waiting.signal();
             }
         }
 

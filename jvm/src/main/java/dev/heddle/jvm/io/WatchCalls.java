@@ -2,6 +2,7 @@ package dev.heddle.jvm.io;
 
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.SimulatedWatchService;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -28,7 +29,7 @@ public final class WatchCalls {
             when = "usesFiles")
     public static WatchService newWatchService() {
         Carrier.current().dependsOnProcess();
-        SimulatedWatchService service = new SimulatedWatchService();
+        SimulatedWatchService service = new SimulatedWatchService(new WaitingThreads());
         Carrier.current().fileOwner().resource(OfProcess.class, OfProcess::new).services.add(service);
         return service;
     }

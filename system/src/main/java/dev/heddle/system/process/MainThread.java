@@ -6,6 +6,8 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
 import java.util.List;
 
@@ -64,7 +66,7 @@ final class MainThread {
             } else if (!isScenarioAtFault()) {
                 throw MainThread.<RuntimeException>unchecked(thrown);
             }
-            rejectIfRefused();
+            rejectIfRefused("threw " + StableText.of((Object) thrown), thrown);
             String output = recentOutput("");
             throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         } finally {
@@ -92,15 +94,17 @@ final class MainThread {
     /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
     void exits(int status) {
         if (status != 0 && isScenarioAtFault()) {
-            rejectIfRefused();
+            rejectIfRefused("called System.exit(" + status + ")", null);
             throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput("; "));
         }
     }
 
     /** Ends a failed start as rejected if a call has been refused, because the application may have needed it. */
-    private void rejectIfRefused() {
+    private void rejectIfRefused(String failure, Throwable thrown) {
         if (!port.refusals().isEmpty()) {
-            port.uncontrolled(port.refusals().get(port.refusals().size() - 1));
+            UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
+            port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was refused; then its start " + failure,
+                    last.remedy(), thrown == null ? last.culprit() : thrown));
             throw new PowerLoss();
         }
     }

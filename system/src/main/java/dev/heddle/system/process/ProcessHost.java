@@ -21,6 +21,10 @@ public final class ProcessHost {
     private boolean ending;
 
     private HookState hooks = HookState.WAITING;
+    private boolean hadHooks;
+
+    /** The time for which the node's next process has to wait before it starts. */
+    long pauseBeforeNextNanos;
 
     /** The progress of the shutdown hooks. */
     private enum HookState {
@@ -83,7 +87,11 @@ public final class ProcessHost {
     void restart() {
         ending = true;
         runHooks();
-        if (hooks == HookState.ENDED) {
+        if (hooks == HookState.ENDED && (hadHooks || signaled && !resident.isActive())) {
+            // No code may run after the hooks or the signal, so the pause comes before the next main method.
+            pauseBeforeNextNanos = RESTART_NANOS;
+            restartAfter(0);
+        } else if (hooks == HookState.ENDED) {
             restartAfter(RESTART_NANOS);
         }
     }
@@ -93,6 +101,7 @@ public final class ProcessHost {
             hooks = HookState.ENDED;
         } else if (hooks == HookState.WAITING) {
             hooks = HookState.RUNNING;
+            hadHooks = true;
             later("shutdown-hooks", 0, () -> process.run(process.node().endpoint(), () -> {
                 process.shutdownHooks().run();
                 hooks = HookState.ENDED;

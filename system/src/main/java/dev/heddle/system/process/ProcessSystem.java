@@ -13,6 +13,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -31,6 +32,9 @@ public final class ProcessSystem extends ScenarioSystem {
     private final Reception[] receptions;
     private final Deployment deployment;
 
+    /** The time for which the next process of each node has to wait. */
+    private final long[] pauseNanos;
+
     /** @param plugin creates the plug-in's part of the system */
     public ProcessSystem(DefinedScenario scenario, World world, Function<SimulatedJvm, Deployment> plugin) {
         super(scenario, world);
@@ -40,6 +44,7 @@ public final class ProcessSystem extends ScenarioSystem {
         }
         hosts = new ProcessHost[world.size()];
         receptions = new Reception[world.size()];
+        pauseNanos = new long[world.size()];
         deployment = plugin.apply(jvm);
     }
 
@@ -63,7 +68,7 @@ public final class ProcessSystem extends ScenarioSystem {
         });
         jvm.becomesConcurrent();
         long micros = world.size() == 1 ? 0 : Math.floorMod(seed, MAX_START_MICROS);
-        host.later("main", TimeUnit.MICROSECONDS.toNanos(micros), main::start);
+        host.later("main", pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros), main::start);
     }
 
     @Override
@@ -71,6 +76,7 @@ public final class ProcessSystem extends ScenarioSystem {
         // There is no host if a service has failed to start.
         if (hosts[node.index()] != null) {
             hosts[node.index()].resident.crashed();
+            pauseNanos[node.index()] = hosts[node.index()].pauseBeforeNextNanos;
         }
         hosts[node.index()] = null;
         receptions[node.index()] = null;
@@ -103,6 +109,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     public void reset() {
+        Arrays.fill(pauseNanos, 0);
         services.reset();
         deployment.reset();
         close();
