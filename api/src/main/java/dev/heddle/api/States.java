@@ -33,7 +33,7 @@ public interface States {
     <T> List<T> answers(Class<T> type);
 
     /**
-     * Returns the result of code that reads the simulated files of a node, such as {@code () -> Files.readString(path)}.
+     * Returns the result of code that reads the simulated files of a node, as with {@code Files.readString}.
      * Elsewhere, a property sees the real files. The search ends if the code throws.
      */
     default <T> T withFilesOf(String node, Callable<T> code) {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,6 +77,13 @@ class OwnJvmTest {
         }
     }
 
+    /** An enum without constants is a common way to write a class of utilities. */
+    private enum Counters {
+        ;
+
+        static final AtomicInteger STARTS = new AtomicInteger();
+    }
+
     private interface Settings {
         String ROLE = System.getProperty("role");
         long LENGTH = ROLE.length();
@@ -109,6 +117,11 @@ class OwnJvmTest {
                         case SECOND -> "second";
                     });
         }));
+    }
+
+    @Test
+    void theFieldsOfAnEnumWithoutConstants() {
+        assertEquals(List.of("1", "1"), onTwoNodes(() -> note(Counters.STARTS.incrementAndGet())));
     }
 
     @Test

@@ -13,19 +13,19 @@ public final class Suspects {
                     + " (pass Locale.ROOT)";
 
     static final String ORDER =
-            "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method or an"
-                    + " enum holds them (use a LinkedHashMap, or give the keys a hashCode)";
+            "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method"
+                    + " holds them (use a LinkedHashMap, or give the keys a hashCode)";
     static final String CLOCK =
-            "a clock that is not under control, such as that of a file or of a management bean"
+            "a clock that is not under control, such as one that is read by reflection"
                     + " (use System.nanoTime(), currentTimeMillis() or java.time)";
     static final String RANDOM =
-            "a seeded random generator that outlives an execution, because the scenario's method or an enum holds it"
+            "a seeded random generator that outlives an execution, because the scenario's method holds it"
                     + " (create it in an actor or in the main method)";
     static final String HASH =
             "an identity hash of an object that outlives an execution (give its class a hashCode and a toString)";
     static final String STATIC =
-            "state that outlives an execution: an object that the scenario's method has created, a field of an enum or"
-                    + " an interface, a file (create it in an actor or in the main method)";
+            "state that outlives an execution: an object that the scenario's method has created, or a real file"
+                    + " (create it in an actor or in the main method)";
 
     private Suspects() {}
 

@@ -52,9 +52,16 @@ public final class EnumConstants implements Opcodes {
             return false;
         }
         return type.superName.equals(ENUM)
-                ? stateful.computeIfAbsent(name, unknown -> !allocations(type).isEmpty()
+                ? stateful.computeIfAbsent(name, unknown -> allocatesItsConstants(type)
                         && !family(type).stream().allMatch(member -> isPlain(member, type)))
                 : belongsToProcess(type.superName);
+    }
+
+    /** Returns false for an enum of Scala 3, whose constants are created by its companion object. */
+    private boolean allocatesItsConstants(ClassNode type) {
+        return StaticFields.initializer(type) != null
+                && allocations(type).size()
+                        == type.fields.stream().filter(field -> (field.access & ACC_ENUM) != 0).count();
     }
 
     /** Returns true for a compiler's table for a switch on such an enum, whose creation initializes the enum. */

@@ -114,7 +114,8 @@ final class ClassRun {
         } else if (!repeats) {
             repeatable = false;
             List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
-            details.add("fix: look for state that outlives an execution, such as a file with a fixed name");
+            details.add(
+                    "fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
             return of(test, Kind.FLAKY, tally, "failed once, but not when the same order was replayed", details);
         }
         Diagnosis diagnosis = executor

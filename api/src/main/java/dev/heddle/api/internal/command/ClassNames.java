@@ -137,8 +137,8 @@ final class ClassNames {
     }
 
     /**
-     * Returns the name of the static field of its own class that holds an object, or null. Returns null too if the class
-     * has a method {@code equals}, so that a copy is as good as the object.
+     * Returns the name of the static field of its own class that holds an object, or null. Returns null too if the
+     * class has a method {@code equals}, so that a copy is as good as the object.
      */
     static String nameOfConstant(Object value) {
         Class<?> type = value.getClass();
