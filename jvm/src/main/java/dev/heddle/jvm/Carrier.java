@@ -71,11 +71,11 @@ public final class Carrier {
 
     /**
      * Returns the process whose files the running code uses, or null if it uses the real files, as the scenario's own
-     * functions do. An initializer that a node runs for all processes gets the files of the background process.
+     * functions do. So do the initializers of the runtimes that all processes share: Mockito hands the JVM a real jar.
      */
     public SimulatedProcess fileOwner() {
         if (initializers > 0) {
-            return beforeInitializers == null ? null : jvm.background();
+            return null;
         }
         return running != null || initialization != null && process().node() != null ? process() : visited;
     }

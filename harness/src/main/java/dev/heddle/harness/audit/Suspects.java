@@ -9,8 +9,7 @@ import java.util.Set;
 public final class Suspects {
     /** The suspect if the locale changes a recording. */
     public static final String LOCALE =
-            "the default locale: digits from String.format, or letters from toLowerCase and toUpperCase"
-                    + " (pass Locale.ROOT)";
+            "the default locale of the machine, as in the system property user.language (use Locale.ROOT)";
 
     static final String ORDER =
             "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method"

@@ -62,7 +62,7 @@ public final class OutsideCalls {
      */
     @Intercept.BeforeBody("java.lang.ProcessImpl.start")
     public static void beforeProgram(String[] command) throws IOException {
-        if (Descriptors.usesFiles() && !Carrier.current().runsSharedInitializer()) {
+        if (Descriptors.usesFiles()) {
             throw new IOException(Carrier.deny("started the program " + command[0].replaceFirst(".*/", ""),
                     "put the command behind an interface, and answer from memory"));
         }
