@@ -2,6 +2,7 @@ package dev.heddle.runner.audit;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Properties;
 import java.util.TimeZone;
 import java.util.concurrent.Callable;
 
@@ -22,10 +23,16 @@ record Region(Locale locale, TimeZone zone) {
         Locale general = Locale.getDefault();
         Locale format = Locale.getDefault(Locale.Category.FORMAT);
         Locale display = Locale.getDefault(Locale.Category.DISPLAY);
+        Properties properties = System.getProperties();
         Locale.setDefault(locale);
+        // A process has a fixed default locale, but still sees these properties.
+        System.setProperties((Properties) properties.clone());
+        System.setProperty("user.language", locale.getLanguage());
+        System.setProperty("user.country", locale.getCountry());
         try {
             return work.call();
         } finally {
+            System.setProperties(properties);
             Locale.setDefault(general);
             Locale.setDefault(Locale.Category.FORMAT, format);
             Locale.setDefault(Locale.Category.DISPLAY, display);
