@@ -30,7 +30,7 @@ import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a killed process and a loss of power leave of files and connections. */
+/** The effects of a killed process and of a loss of power on files and connections. */
 @ExtendWith(Rewritten.class)
 class PowerLossTest {
     private static final String KILL = "at 1s crash n1";
