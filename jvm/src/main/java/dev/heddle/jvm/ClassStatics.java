@@ -1,27 +1,26 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.PowerLoss;
+
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The static fields of one class, which are loaded with the values of the process that uses the class; see
- * {@link StaticFields}.
+ * The {@linkplain Variable variables} of one class, for which each process has its own cells; see {@link StaticFields}.
+ * Several simulations can use a class at once.
  *
- * <p>Each process runs the class's initializer for itself. If the fields turn out to be constants, later processes skip
- * the initializer, so that immutable objects keep their identity. If a class has static fields that are not constants,
- * its class loader can serve only one simulation at a time.
+ * <p>Each process runs the class's initializer for itself. If the variables turn out to be constants, later processes
+ * skip the initializer and share the cells, so that immutable objects keep their identity.
  */
 final class ClassStatics {
     private static final ClassValue<ClassStatics> ALL = new ClassValue<>() {
@@ -37,143 +36,144 @@ final class ClassStatics {
     final List<Object> constants;
 
     private final Class<?> type;
-    private final List<Variable> variables;
-
-    /** The fields of interfaces that code has read through this type, by their names. */
-    private final Map<String, Variable.OfInterface> interfaceFields = new ConcurrentHashMap<>();
+    /** The static fields, followed by the fields of each constant. */
+    private final List<Variable> variables = new ArrayList<>();
+    /** The index of the first variable of each constant. */
+    private final int[] firstOfConstant;
     /** The nearest superclass whose static fields belong to a process, or null. */
     private final ClassStatics parent;
     /** Null if the class itself has no static fields that belong to a process. */
-    private final MethodHandle save;
-    private final MethodHandle load;
     private final MethodHandle initializer;
-    private final Object[] defaults;
-    private final AtomicReference<Object> firstUser = new AtomicReference<>();
-    /** True once the first user has run the initializer. */
-    private volatile boolean firstUseEnded;
-    private volatile boolean constant;
-    /** True if a field, or an object that it leads to, can change. */
-    private boolean mutable;
-    /** True if any run of the initializer has depended on its process. */
-    private boolean varies;
-    /** The initialization whose values the fields hold now, or null. */
-    private Initialization loaded;
+    private final FirstUse firstUse;
+    /** The cells that all processes share, or null. */
+    private volatile Object[] constantCells;
+    /** True if a variable can change, or if a run of the initializer has depended on its process. */
+    private volatile boolean differs;
+    /** True if a variable, or an object that it leads to, can change. */
+    private volatile boolean mutable;
+    /** The cells that code outside of a simulation sees: those of the initializer that has begun last. */
+    private volatile Object[] latestCells;
 
     private ClassStatics(Class<?> type) {
         this.type = type;
         Class<?> superclass = type.getSuperclass();
         ClassStatics above = superclass == null || superclass.getModule().isNamed() ? null : of(superclass);
-        parent = above == null || above.save != null ? above : above.parent;
-        save = type.isArray() || type.getModule().isNamed()
+        parent = above == null || above.initializer != null ? above : above.parent;
+        initializer = type.isArray() || type.getModule().isNamed()
                 ? null
-                : method(StaticFields.SAVE, MethodType.methodType(Object[].class));
-        load = save == null ? null : method(StaticFields.LOAD, MethodType.methodType(void.class, Object[].class));
-        initializer = save == null ? null : method(StaticFields.INITIALIZE, MethodType.methodType(void.class));
-        constants = save != null && type.isEnum() ? allocateConstants() : List.of();
-        variables = save == null ? List.of() : Variable.of(type, constants);
-        defaults = save == null ? null : save();
-        constant = save == null;
+                : generated(type, StaticFields.INITIALIZE, void.class);
+        constants = initializer != null && type.isEnum()
+                ? Stream.of(call(type, EnumConstants.CLASSES, new Class<?>[0])).map(Memory.UNSAFE::allocateInstance)
+                        .toList()
+                : List.of();
+        firstOfConstant = new int[constants.size()];
+        if (initializer == null) {
+            constantCells = new Object[0];
+        } else {
+            findVariables();
+        }
+        firstUse = FirstUse.of(type.getClassLoader());
     }
 
     static ClassStatics of(Class<?> type) {
         return ALL.get(type);
     }
 
-    /** Returns a generated method of this class, or null. Ignores the generated methods of superclasses. */
-    private MethodHandle method(String name, MethodType signature) {
+    private void findVariables() {
+        String layout = call(type, StaticFields.LAYOUT, "");
+        variables.addAll(Variable.parse(type, layout, null));
+        for (int i = 0; i < constants.size(); i++) {
+            Object constant = constants.get(i);
+            firstOfConstant[i] = variables.size();
+            variables.addAll(Variable.parse(type, layout, constant));
+            Class<?> body = constant.getClass();
+            if (body != type) {
+                variables.addAll(Variable.parse(body, call(body, StaticFields.LAYOUT, ""), constant));
+            }
+        }
+    }
+
+    /** Returns a generated method without parameters, or null. Ignores the methods of superclasses. */
+    private static MethodHandle generated(Class<?> owner, String name, Class<?> result) {
         try {
-            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
-            MethodHandle method = lookup.findStatic(type, name, signature);
-            return lookup.revealDirect(method).getDeclaringClass() == type ? method : null;
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
+            MethodHandle method = lookup.findStatic(owner, name, MethodType.methodType(result));
+            return lookup.revealDirect(method).getDeclaringClass() == owner ? method : null;
         } catch (NoSuchMethodException | IllegalAccessException absent) {
             return null;
         }
     }
 
-    private List<Object> allocateConstants() {
+    /** Calls a generated method without parameters. Returns {@code absent} if the class has no such method. */
+    @SuppressWarnings("unchecked")
+    private static <T> T call(Class<?> owner, String name, T absent) {
+        MethodHandle method = generated(owner, name, absent.getClass());
         try {
-            return Stream.of((Class<?>[]) method(EnumConstants.CLASSES, MethodType.methodType(Class[].class)).invoke())
-                    .map(Memory.UNSAFE::allocateInstance).toList();
+            return method == null ? absent : (T) method.invoke();
         } catch (Throwable e) {
-            throw unchecked(e);
+            throw e instanceof Error error ? error : new AssertionError("in the fields of " + owner, e);
         }
     }
 
-    /** Returns a field that this interface declares, or that this type inherits from an interface. */
-    Variable.OfInterface interfaceField(String name) {
-        Variable.OfInterface known = interfaceFields.get(name);
-        return known != null ? known : SimulatedJvm.outside(() -> interfaceFields.computeIfAbsent(name, this::lookUp));
-    }
-
-    private Variable.OfInterface lookUp(String name) {
-        try {
-            return of(type.getField(name).getDeclaringClass()).variables.stream().map(Variable.OfInterface.class::cast)
-                    .filter(variable -> variable.field.getName().equals(name)).findFirst().orElseThrow();
-        } catch (NoSuchFieldException e) {
-            throw new NoSuchFieldError(name);
-        }
-    }
-
-    /** Returns true if the initializer has run and left only constants. */
-    boolean isConstant() {
-        return constant;
-    }
-
-    /** Makes the fields show the values of the calling thread's process. */
-    void use() {
-        if (parent != null) {
-            parent.use();
-        }
-        if (!constant) {
-            Carrier carrier = Carrier.current();
-            Object user = carrier == null ? Thread.currentThread() : carrier.jvm;
-            boolean first = !firstUseEnded && isFirst(user);
-            try {
-                if (!constant && (carrier != null || loaded == null)) {
-                    use(carrier == null ? OUTSIDE : carrier.jvm.staticsOf(type, carrier.process()), carrier);
-                }
-            } finally {
-                if (first) {
-                    firstUseEnded = true;
-                    firstUser.set(this);
-                }
-            }
-        }
+    /** @param index the position among the fields of the constant */
+    Object cell(Enum<?> constant, int index) {
+        return use()[firstOfConstant[constant.ordinal()] + index];
     }
 
     /**
-     * Returns true for the first user of the class. Other simulations wait for the end of its initializer, so that they
-     * can share a class loader whose classes have only constants.
+     * Returns the index of a field's cell, or -1 if the field is not a variable.
+     *
+     * @param constant the constant that has the field, or null for a static field
      */
-    private boolean isFirst(Object user) {
-        boolean first = firstUser.compareAndSet(null, user);
-        while (!firstUseEnded && firstUser.get() != user) {
-            Thread.yield();
-        }
-        return first;
-    }
-
-    /** @param carrier null outside of a simulation */
-    private void use(StaticState state, Carrier carrier) {
-        Initialization own = loaded != null && loaded.state == state ? loaded : state.classes.get(this);
-        if (own == null) {
-            own = new Initialization(state, type, defaults);
-            initialize(own, carrier);
-        } else if (own.initial == null && own.runner != Thread.currentThread()) {
-            awaitInitializer(own, carrier == null ? null : carrier.running);
-            if (carrier != null && state.classes.get(this) != own) {
-                // The initializer's node has crashed, so it runs again.
-                use(state, carrier);
-                return;
+    int indexOf(Field field, Enum<?> constant) {
+        int first = constant == null || constants.isEmpty() ? 0 : firstOfConstant[constant.ordinal()];
+        for (int i = first; i < variables.size() && variables.get(i).constant() == constant; i++) {
+            Variable variable = variables.get(i);
+            if (variable.owner() == field.getDeclaringClass() && variable.name().equals(field.getName())) {
+                return i;
             }
         }
-        activate(own);
-        if (!constant && carrier != null && carrier.initialization != own) {
+        return -1;
+    }
+
+    /** Returns the cells of the calling thread's process. Runs the initializer if the process has not done so. */
+    Object[] use() {
+        if (parent != null) {
+            parent.use();
+        }
+        Object[] shared = constantCells;
+        if (shared != null) {
+            return shared;
+        }
+        Carrier carrier = Carrier.current();
+        return carrier == null ? useOutside() : use(carrier.jvm.staticsOf(type, carrier.process()), carrier);
+    }
+
+    private Object[] useOutside() {
+        Carrier away = Carrier.of(Thread.currentThread());
+        Initialization own = away == null || away.home.observed == null
+                ? null
+                : away.home.staticsOf(type, away.home.observed).classes.get(this);
+        return own != null ? own.cells : latestCells != null ? latestCells : initialize(OUTSIDE, null);
+    }
+
+    private Object[] use(StaticState state, Carrier carrier) {
+        Initialization own = state.classes.get(this);
+        if (own != null && own.initial == null && own.runner != Thread.currentThread()) {
+            awaitInitializer(own, carrier.running);
+            if (state.classes.get(this) != own) {
+                // The initializer's node has crashed, so it runs again.
+                return use(state, carrier);
+            }
+        }
+        Object[] cells = own == null ? initialize(state, carrier) : own.cells;
+        if (constantCells == null && (own == null || carrier.initialization != own)) {
             carrier.dependsOnProcess();
             if (mutable && state.shared && carrier.running != null && carrier.initialization == null) {
                 carrier.jvm.becomesConcurrent();
             }
         }
+        return cells;
     }
 
     private void awaitInitializer(Initialization own, SimulatedThread thread) {
@@ -188,21 +188,39 @@ final class ClassStatics {
         }
     }
 
-    private void initialize(Initialization own, Carrier carrier) {
-        if (carrier != null) {
-            own.state.classes.put(this, own);
+    /** @param carrier null outside of a simulation */
+    private Object[] initialize(StaticState state, Carrier carrier) {
+        if (differs) {
+            return runInitializer(state, carrier);
         }
-        activate(own);
+        Object user = carrier == null ? Thread.currentThread() : carrier.jvm;
+        boolean owns = SimulatedJvm.outside(() -> firstUse.begin(user));
+        try {
+            return constantCells != null ? constantCells : runInitializer(state, carrier);
+        } finally {
+            if (owns) {
+                firstUse.end();
+            }
+        }
+    }
+
+    private Object[] runInitializer(StaticState state, Carrier carrier) {
+        Object[] cells = new Object[variables.size()];
+        for (int i = 0; i < cells.length; i++) {
+            cells[i] = variables.get(i).newCell();
+        }
+        Initialization own = new Initialization(state, type, cells);
         own.runner = Thread.currentThread();
+        latestCells = cells;
         Initialization outer = carrier == null ? null : carrier.initialization;
         try {
             if (carrier != null) {
+                state.classes.put(this, own);
                 carrier.initialization = own;
             }
             initializer.invokeExact();
         } catch (PowerLoss crash) {
-            own.state.classes.remove(this);
-            loaded = null;
+            state.classes.remove(this);
             throw crash;
         } catch (Throwable thrown) {
             own.failure = thrown;
@@ -215,7 +233,8 @@ final class ClassStatics {
             own.waiting.stream().filter(thread -> thread.state == SimulatedThread.State.PARKED)
                     .forEach(SimulatedThread::wake);
         }
-        initialized(own, carrier != null);
+        SimulatedJvm.outside(() -> initialized(own, carrier != null));
+        return cells;
     }
 
     /**
@@ -223,27 +242,30 @@ final class ClassStatics {
      *
      * @param watched false if the initializer ran outside of a simulation, so that its effects are unknown
      */
-    private void initialized(Initialization own, boolean watched) {
-        activate(own);
-        own.initial = save();
-        mutable = mutable || hasLockOfNode(own)
-                || !SimulatedJvm.outside(() -> areFinal() && Constants.freeze(withoutTables(own.initial), own));
-        constant = watched && !mutable && !own.dependsOnProcess && !varies;
-        varies |= own.dependsOnProcess;
-        Initialization defined = own.state.defined == null ? null : own.state.defined.classes.get(this);
-        if (!constant && defined != null && defined.initial != null) {
-            load(assigned(defined, own.initial.clone()));
+    private Void initialized(Initialization own, boolean watched) {
+        own.initial = Stream.of(own.cells).map(cell -> Array.get(cell, 0)).toArray();
+        for (int i = 0; !differs && i < variables.size(); i++) {
+            variables.get(i).writeRealField(own.initial[i]);
         }
+        if (!mutable && (hasLockOfNode(own) || !areImmutable(own))) {
+            mutable = true;
+        }
+        if (mutable || own.dependsOnProcess) {
+            differs = true;
+        } else if (watched && !differs && constantCells == null) {
+            constantCells = own.cells;
+        }
+        Initialization defined = own.state.defined == null ? null : own.state.defined.classes.get(this);
+        if (constantCells == null && defined != null && defined.initial != null) {
+            copyAssignments(defined, own);
+        }
+        return null;
     }
 
-    /** Leaves out the arrays that a compiler generates for an enum or a switch, which are never changed. */
-    private Object[] withoutTables(Object[] values) {
-        List<Object> tables = Stream.of(type.isEnum() || type.isSynthetic() ? type.getDeclaredFields() : new Field[0])
-                .filter(field -> field.isSynthetic() && field.getType().isArray())
-                .map(field -> Memory.UNSAFE.getReference(
-                        Memory.UNSAFE.staticFieldBase(field), Memory.UNSAFE.staticFieldOffset(field)))
-                .toList();
-        return Stream.of(values).filter(value -> tables.stream().noneMatch(table -> table == value)).toArray();
+    private boolean areImmutable(Initialization own) {
+        return variables.stream().allMatch(variable -> variable.isFinal() || variable.isTable())
+                && Constants.freeze(IntStream.range(0, variables.size()).filter(i -> !variables.get(i).isTable())
+                        .mapToObj(i -> own.initial[i]).toArray(), own);
     }
 
     /** Returns true if a node's own JVM has created a plain object. As a constant, it would be a lock of all nodes. */
@@ -253,59 +275,25 @@ final class ClassStatics {
     }
 
     /** Overwrites the initial values with those that the scenario's method has assigned, such as a switch for a bug. */
-    private static Object[] assigned(Initialization defined, Object[] values) {
-        for (int i = 0; i < values.length; i++) {
+    private static void copyAssignments(Initialization defined, Initialization own) {
+        for (int i = 0; i < own.cells.length; i++) {
             Object before = defined.initial[i];
-            Object after = defined.values[i];
+            Object after = Array.get(defined.cells[i], 0);
             boolean boxed = after instanceof Number || after instanceof Boolean || after instanceof Character;
-            values[i] = before == after || boxed && after.equals(before) ? values[i] : after;
-        }
-        return values;
-    }
-
-    private void activate(Initialization own) {
-        if (loaded != own && !constant) {
-            if (loaded != null) {
-                loaded.values = save();
+            if (before != after && !(boxed && after.equals(before))) {
+                Array.set(own.cells[i], 0, after);
             }
-            load(own.values);
-            loaded = own;
         }
     }
 
-    private boolean areFinal() {
-        try {
-            return (boolean) method(StaticFields.ARE_FINAL, MethodType.methodType(boolean.class)).invokeExact();
-        } catch (Throwable e) {
-            throw unchecked(e);
-        }
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
     }
 
-    private Object[] save() {
-        try {
-            Object[] fields = (Object[]) save.invokeExact();
-            Object[] values = Arrays.copyOf(fields, fields.length + variables.size());
-            for (int i = 0; i < variables.size(); i++) {
-                values[fields.length + i] = variables.get(i).get();
-            }
-            return values;
-        } catch (Throwable e) {
-            throw unchecked(e);
-        }
-    }
-
-    private void load(Object[] values) {
-        try {
-            load.invokeExact(values);
-            for (int i = 0; i < variables.size(); i++) {
-                variables.get(i).set(values[values.length - variables.size() + i]);
-            }
-        } catch (Throwable e) {
-            throw unchecked(e);
-        }
-    }
-
-    private Error unchecked(Throwable thrown) {
-        return thrown instanceof Error error ? error : new AssertionError("in the fields of " + type, thrown);
+    /** Returns a hash that does not use up one of a process's identity hashes. */
+    @Override
+    public int hashCode() {
+        return type.getName().hashCode();
     }
 }

@@ -26,7 +26,8 @@ final class Frames {
         return Stream.of(thread.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
                         && !frame.getClassName().equals(SimulatedJvm.class.getName()))
-                .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null)
+                .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null
+                        && !StaticFields.isAccessor(frame.getMethodName()))
                 .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
                         + frame.getMethodName().replace(StaticFields.INITIALIZE, "<clinit>")
                                 .replace(EnumConstants.CONSTRUCT, "<init>")

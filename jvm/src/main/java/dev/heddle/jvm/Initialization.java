@@ -9,8 +9,8 @@ final class Initialization {
     final StaticState state;
     /** The threads that wait until another thread has run the initializer. */
     final List<SimulatedThread> waiting = new ArrayList<>();
-    /** The saved values of the fields. They are up to date only while the fields hold the values of another state. */
-    Object[] values;
+    /** The cell of each {@link Variable}. */
+    final Object[] cells;
     /** The values that the initializer has left, or null until it has ended. */
     Object[] initial;
     /** The real thread that runs the initializer, or null. */
@@ -22,9 +22,9 @@ final class Initialization {
     private final long nameHash;
     private long draws;
 
-    Initialization(StaticState state, Class<?> type, Object[] values) {
+    Initialization(StaticState state, Class<?> type, Object[] cells) {
         this.state = state;
-        this.values = values;
+        this.cells = cells;
         nameHash = type.getName().hashCode();
     }
 

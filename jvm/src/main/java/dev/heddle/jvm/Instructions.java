@@ -59,16 +59,19 @@ public final class Instructions {
         Memory.UNSAFE.putInt(constant, Memory.offset(Enum.class, "ordinal"), ordinal);
     }
 
-    /** @param type the interface that declares the field, or a type that inherits it */
-    public static Object readInterfaceField(Class<?> type, String name) {
-        Variable.OfInterface variable = ClassStatics.of(type).interfaceField(name);
-        useStatics(variable.field.getDeclaringClass());
-        return variable.get();
+    /** Returns the running process's cell of a static field; see {@link Variable}. */
+    public static Object staticCell(Class<?> type, int index) {
+        return ClassStatics.of(type).use()[index];
     }
 
-    public static void writeInterfaceField(Object value, Class<?> type, String name) {
-        useStatics(type);
-        ClassStatics.of(type).interfaceField(name).set(value);
+    /** Returns the running process's cell of a field of an enum's constant. */
+    public static Object constantCell(Enum<?> constant, int index) {
+        return ClassStatics.of(constant.getDeclaringClass()).cell(constant, index);
+    }
+
+    /** @param type the interface that declares the field, or a type that inherits it */
+    public static Object interfaceCell(Class<?> type, String name) throws NoSuchFieldException {
+        return ReflectiveAccess.cell(type.getField(name), null);
     }
 
     /** Called before a class is used whose static fields may belong to a process. */

@@ -106,14 +106,6 @@ public final class SimulatedJvm {
         return carrier == null ? code.get() : carrier.jvm.observe(code);
     }
 
-    /** Returns true if the static fields of a class never change, so that several simulations can use it at once. */
-    public static boolean hasOnlyConstants(Class<?> type) {
-        return define(new StaticState(), type.getClassLoader(), () -> {
-            ClassStatics.of(type).use();
-            return ClassStatics.of(type).isConstant();
-        });
-    }
-
     /** Returns true if a class of this loader stays unusable, because its initializer has failed. */
     public static boolean hasBrokenClass(ClassLoader loader) {
         return Instructions.BROKEN_LOADERS.contains(loader);

@@ -4,92 +4,70 @@ import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 
 /**
- * A variable of a process that is not an assignable static field: a field of an enum's constant, or a field of an
- * interface. {@link ClassStatics} saves and loads it together with the static fields.
+ * A field of which each process has its own value: a static field, or a field of an enum's constant. The value is kept
+ * in a <i>cell</i>, which is an array of length 1.
+ *
+ * @param access the field's flags in the class file
+ * @param kind the first letter of the field's descriptor
+ * @param constant the constant that has the field, or null for a static field
  */
-sealed interface Variable {
-    Object get();
+record Variable(Class<?> owner, String name, int access, char kind, Object constant) {
+    private static final String PRIMITIVE_KINDS = "ZBSCIFJD";
+    private static final List<Class<?>> PRIMITIVES = List.of(
+            boolean.class, byte.class, short.class, char.class, int.class, float.class, long.class, double.class);
 
-    void set(Object value);
-
-    /** Returns the variables of an interface, or of the constants of an enum. */
-    static List<Variable> of(Class<?> type, List<Object> constants) {
-        List<Variable> variables = new ArrayList<>();
-        for (Field field : type.isInterface() ? type.getDeclaredFields() : new Field[0]) {
-            variables.add(new OfInterface(field));
-        }
-        for (Object constant : constants) {
-            Stream.of(type, constant.getClass()).distinct().flatMap(owner -> Stream.of(owner.getDeclaredFields()))
-                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                    .forEach(field -> variables.add(new OfConstant(constant, field)));
-        }
-        return variables;
+    /**
+     * Returns the variables that a class declares.
+     *
+     * @param layout see {@link dev.heddle.jvm.rewriting.StaticFields#LAYOUT}
+     * @param constant a constant to return its fields, or null to return the static fields
+     */
+    static List<Variable> parse(Class<?> owner, String layout, Object constant) {
+        return Stream.of(layout.split(";")).filter(entry -> !entry.isEmpty()).map(entry -> entry.split(" ", 3))
+                .map(parts -> new Variable(owner, parts[2], Integer.parseInt(parts[0]), parts[1].charAt(0), constant))
+                .filter(variable -> Modifier.isStatic(variable.access) == (constant == null)).toList();
     }
 
-    record OfConstant(Object constant, Field field) implements Variable {
-        public OfConstant {
-            field.setAccessible(true);
-        }
-
-        @Override
-        public Object get() {
-            try {
-                return field.get(constant);
-            } catch (IllegalAccessException e) {
-                throw new AssertionError(e);
-            }
-        }
-
-        @Override
-        public void set(Object value) {
-            try {
-                field.set(constant, value);
-            } catch (IllegalAccessException e) {
-                throw new AssertionError(e);
-            }
-        }
+    Object newCell() {
+        int primitive = PRIMITIVE_KINDS.indexOf(kind);
+        return primitive < 0 ? new Object[1] : Array.newInstance(PRIMITIVES.get(primitive), 1);
     }
 
-    /** A field of an interface is always final, so rewritten code reads this object instead. */
-    final class OfInterface implements Variable {
-        final Field field;
-        private Object value;
+    boolean isFinal() {
+        // Scala 2.12 does not declare the field of a singleton object as final.
+        return Modifier.isFinal(access) || name.equals("MODULE$");
+    }
 
-        OfInterface(Field field) {
-            this.field = field;
-            value = Array.get(Array.newInstance(field.getType(), 1), 0);
+    /** Returns true for an array that a compiler generates for an enum or a switch, which is never changed. */
+    boolean isTable() {
+        return (owner.isEnum() || owner.isSynthetic()) && (access & Opcodes.ACC_SYNTHETIC) != 0 && kind == '[';
+    }
+
+    /** Writes a value into the real field, for classes that are generated at run time and so are not rewritten. */
+    void writeRealField(Object value) {
+        Field field;
+        try {
+            field = owner.getDeclaredField(name);
+        } catch (NoSuchFieldException | NoClassDefFoundError optionalDependencyIsMissing) {
+            return;
         }
-
-        @Override
-        public Object get() {
-            return value;
-        }
-
-        /** Also sets the real field, for reflection. A constant of the compiler is never set, and keeps its value. */
-        @Override
-        public void set(Object other) {
-            if (other == value || field.getType().isPrimitive() && other.equals(value)) {
-                return;
-            }
-            value = other;
-            Object base = Memory.UNSAFE.staticFieldBase(field);
-            long offset = Memory.UNSAFE.staticFieldOffset(field);
-            switch (field.getType().getName()) {
-                case "boolean" -> Memory.UNSAFE.putBoolean(base, offset, (boolean) other);
-                case "byte" -> Memory.UNSAFE.putByte(base, offset, (byte) other);
-                case "short" -> Memory.UNSAFE.putShort(base, offset, (short) other);
-                case "char" -> Memory.UNSAFE.putShort(base, offset, (short) (char) other);
-                case "int" -> Memory.UNSAFE.putInt(base, offset, (int) other);
-                case "float" -> Memory.UNSAFE.putInt(base, offset, Float.floatToRawIntBits((float) other));
-                case "long" -> Memory.UNSAFE.putLong(base, offset, (long) other);
-                case "double" -> Memory.UNSAFE.putLong(base, offset, Double.doubleToRawLongBits((double) other));
-                default -> Memory.UNSAFE.putReference(base, offset, other);
-            }
+        Object base = constant == null ? Memory.UNSAFE.staticFieldBase(field) : constant;
+        long offset = constant == null ? Memory.UNSAFE.staticFieldOffset(field) : Memory.offset(owner, name);
+        switch (kind) {
+            case 'Z' -> Memory.UNSAFE.putBoolean(base, offset, (boolean) value);
+            case 'B' -> Memory.UNSAFE.putByte(base, offset, (byte) value);
+            case 'S' -> Memory.UNSAFE.putShort(base, offset, (short) value);
+            case 'C' -> Memory.UNSAFE.putShort(base, offset, (short) (char) value);
+            case 'I' -> Memory.UNSAFE.putInt(base, offset, (int) value);
+            case 'F' -> Memory.UNSAFE.putInt(base, offset, Float.floatToRawIntBits((float) value));
+            case 'J' -> Memory.UNSAFE.putLong(base, offset, (long) value);
+            case 'D' -> Memory.UNSAFE.putLong(base, offset, Double.doubleToRawLongBits((double) value));
+            default -> Memory.UNSAFE.putReference(base, offset, value);
         }
     }
 }

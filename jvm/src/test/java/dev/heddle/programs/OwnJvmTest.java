@@ -14,8 +14,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Cleaner;
 import java.lang.ref.ReferenceQueue;
@@ -35,8 +41,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -230,6 +240,63 @@ class OwnJvmTest {
                 output.close();
             });
             note(input.readAllBytes().length);
+        }));
+    }
+
+    @Test
+    void callsByReflectionAndThroughHandlesUseTheVirtualClock() {
+        assertEquals("true true at 200s", story(() -> {
+            long start = System.currentTimeMillis();
+            Thread.class.getMethod("sleep", long.class).invoke(null, 100_000L);
+            Object lock = new Object();
+            synchronized (lock) {
+                Object.class.getMethod("wait", long.class).invoke(lock, 100_000L);
+            }
+            LongSupplier handle = MethodHandleProxies.asInterfaceInstance(LongSupplier.class, MethodHandles.lookup()
+                    .findStatic(System.class, "currentTimeMillis", MethodType.methodType(long.class)));
+            long reflected = (long) System.class.getMethod("currentTimeMillis").invoke(null);
+            noteTime(((reflected - start) / 1000 == 200) + " " + ((handle.getAsLong() - start) / 1000 == 200));
+        }));
+    }
+
+    /** Defines its own copy of a class, as the loader of a plugin or a script does. */
+    private static final class PluginLoader extends ClassLoader {
+        PluginLoader() {
+            super(null);
+        }
+
+        Class<?> copy(String name) throws IOException {
+            try (InputStream in = OwnJvmTest.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            }
+        }
+    }
+
+    public static final class Sleeper implements Callable<Long> {
+        @Override
+        public Long call() throws InterruptedException {
+            long start = System.nanoTime();
+            Thread.sleep(100_000);
+            return (System.nanoTime() - start) / 1_000_000_000;
+        }
+    }
+
+    @Test
+    void theClassesOfAnotherLoaderUseTheVirtualClock() {
+        assertEquals("100 at 100s", story(() -> noteTime(
+                ((Callable<?>) new PluginLoader().copy(Sleeper.class.getName()).getConstructor().newInstance())
+                        .call())));
+    }
+
+    @Test
+    void theEntriesOfAnArchiveHaveTheVirtualTime() {
+        assertEquals("2026-01-01", story(() -> {
+            ZipEntry entry = new ZipEntry("a");
+            try (ZipOutputStream zip = new ZipOutputStream(OutputStream.nullOutputStream())) {
+                zip.putNextEntry(entry);
+            }
+            note(entry.getTimeLocal().toLocalDate());
         }));
     }
 }

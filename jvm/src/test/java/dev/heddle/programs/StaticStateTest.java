@@ -13,9 +13,13 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,9 +27,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.TimeZone;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -225,5 +233,55 @@ class StaticStateTest {
                     && ManagementFactory.getPlatformMBeanServer().isRegistered(
                             new ObjectName(ManagementFactory.RUNTIME_MXBEAN_NAME)));
         }));
+    }
+
+    static class Reflected {
+        static int count = 1;
+        static String name = "a";
+    }
+
+    @Test
+    void handlesAndReflectionReachTheFieldsOfTheirOwnProcess() {
+        assertEquals("13 13 13 ab\n13 13 13 ab", new Simulation(2, () -> {
+            MethodHandles.Lookup lookup = MethodHandles.lookup();
+            VarHandle count = lookup.findStaticVarHandle(Reflected.class, "count", int.class);
+            MethodHandle getter = lookup.findStaticGetter(Reflected.class, "count", int.class);
+            Field name = Reflected.class.getDeclaredField("name");
+            Reflected.count += 2;
+            // Both processes use the class before either goes on.
+            Thread.sleep(1000);
+            count.getAndAdd(10);
+            name.set(null, name.get(null) + "b");
+            note(Reflected.count + " " + MethodHandleProxies.asInterfaceInstance(IntSupplier.class, getter).getAsInt()
+                    + " " + Reflected.class.getDeclaredField("count").getLong(null) + " " + Reflected.name);
+        }).story());
+    }
+
+    @Test
+    void reflectionShowsAClassAsItWasCompiled() {
+        assertEquals("[] true", story(() -> note(List.of(Started.class.getDeclaredMethods()) + " "
+                + Modifier.isFinal(Started.class.getDeclaredField("AT_MILLIS").getModifiers()))));
+    }
+
+    static class Contended {
+        static long sum;
+    }
+
+    @Test
+    void simulationsOnSeveralThreadsUseOneClassAtOnce() throws Exception {
+        Callable<List<String>> simulation = () -> new Simulation(() -> {
+            for (int i = 0; i < 200_000; i++) {
+                Contended.sum++;
+            }
+            note(Contended.sum);
+        }).stories(1, 2, 3, 4, 5);
+        ExecutorService workers = Executors.newFixedThreadPool(3);
+        try {
+            for (Future<List<String>> stories : workers.invokeAll(Collections.nCopies(3, simulation))) {
+                assertEquals(Collections.nCopies(5, "200000"), stories.get());
+            }
+        } finally {
+            workers.shutdown();
+        }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The factories of one target, each with its own class loader. A class loader serves only one simulation at a time.
+ * The factories of a test class, each with its own class loader, because libraries for mocks change the loaded classes.
  * The loader of a worker that has ended is used again, because loading and compiling its classes takes seconds.
  */
 public final class FactoryPool {
@@ -42,13 +42,6 @@ public final class FactoryPool {
     /** See {@link TargetSource#forWorker}. */
     public TargetFactory forWorker() {
         return take(Thread.currentThread());
-    }
-
-    /** Returns true if all workers have ended. */
-    boolean isIdle() {
-        synchronized (entries) {
-            return entries.stream().noneMatch(Entry::isTaken);
-        }
     }
 
     private TargetFactory take(Thread worker) {

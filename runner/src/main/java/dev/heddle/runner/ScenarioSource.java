@@ -13,16 +13,13 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The source of a user's scenario. Each factory has its own class loader. */
+/** The source of a user's scenario. All workers share its classes. */
 public final class ScenarioSource implements TargetSource {
-    /** The class that creates a factory for a scenario, loaded by the same class loader as the scenario. */
-
-    private final String scenario;
-    private final List<Path> classPath;
     /** The loaders that scenarios pass on to each other, or null if this source has only its own. */
     private final Queue<TargetClassPath> spare;
-    private final List<TargetClassPath> targetPaths = new CopyOnWriteArrayList<>();
-    private final FactoryPool factories;
+    private final TargetFactory factory;
+    /** Null once the classes have been passed on or closed. */
+    private TargetClassPath targetPath;
 
     /**
      * Loads a scenario from these jars and folders.
@@ -34,16 +31,14 @@ public final class ScenarioSource implements TargetSource {
     }
 
     /**
-     * Loads a scenario with the class loaders that earlier scenarios have {@linkplain #release released}, and with new
-     * ones if there are too few.
+     * Loads a scenario with a class loader that an earlier scenario has {@linkplain #release released}, or else
+     * with a new one.
      *
      * @param spare a thread-safe queue of open class paths with the same jars and folders
      */
     public ScenarioSource(String scenario, List<Path> classPath, Queue<TargetClassPath> spare) {
-        this.scenario = scenario;
-        this.classPath = classPath;
         this.spare = spare;
-        factories = new FactoryPool(this::load);
+        factory = load(scenario, classPath);
     }
 
     /** Loads the only scenario of a class again, from the class's jar or folder and with the bundled Akka. */
@@ -54,17 +49,12 @@ public final class ScenarioSource implements TargetSource {
 
     @Override
     public TargetFactory factory() {
-        return factories.idle();
-    }
-
-    @Override
-    public TargetFactory forWorker() {
-        return factories.forWorker();
+        return factory;
     }
 
     @Override
     public Optional<String> remark() {
-        return targetPaths.stream().findFirst().flatMap(TargetClassPath::remark);
+        return Optional.ofNullable(targetPath).flatMap(TargetClassPath::remark);
     }
 
     /**
@@ -82,18 +72,14 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    /** Returns a factory with a class loader that nobody else gets. */
-    private TargetFactory load() {
-        TargetClassPath targetPath = spare == null ? null : spare.poll();
+    private TargetFactory load(String scenario, List<Path> classPath) {
+        targetPath = spare == null ? null : spare.poll();
         try {
             if (targetPath == null) {
                 targetPath = TargetClassPath.open(classPath, getClass().getClassLoader());
             }
-            TargetFactory factory = factory(targetPath, scenario);
-            targetPaths.add(targetPath);
-            return factory;
+            return factory(targetPath, scenario);
         } catch (Throwable e) {
-            // Close only this class loader, as the others are in use.
             if (targetPath != null) {
                 targetPath.close();
             }
@@ -109,18 +95,21 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    /** Passes on the class loaders that other scenarios can use. This source must not be used afterwards. */
+    /** Passes on the class loader if other scenarios can use it. This source must not be used afterwards. */
     public void release() {
-        if (spare != null && factories.isIdle()) {
-            targetPaths.removeIf(targetPath -> targetPath.isReusable() && spare.add(targetPath));
+        if (spare != null && targetPath != null && targetPath.isReusable()) {
+            spare.add(targetPath);
+            targetPath = null;
         }
     }
 
-    /** {@linkplain #release Releases} the class loaders that other scenarios can use, and closes the others. */
+    /** {@linkplain #release Releases} the class loader if other scenarios can use it, and closes it otherwise. */
     @Override
     public void close() {
         release();
-        targetPaths.forEach(TargetClassPath::close);
-        targetPaths.clear();
+        if (targetPath != null) {
+            targetPath.close();
+            targetPath = null;
+        }
     }
 }

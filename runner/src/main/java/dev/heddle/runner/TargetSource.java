@@ -8,7 +8,7 @@ public interface TargetSource extends AutoCloseable {
     /** Returns a factory for inspection, and for replays while no workers start. */
     TargetFactory factory();
 
-    /** Returns a factory that shares no static state with other simulations until the calling thread has ended. */
+    /** Returns the factory that the calling thread uses until it has ended. */
     default TargetFactory forWorker() {
         return factory();
     }

@@ -7,6 +7,7 @@ import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.PoolCalls;
+import dev.heddle.jvm.ReflectiveAccess;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
@@ -55,8 +56,9 @@ public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class,
+            IndirectCalls.class,
             InterfaceCalls.class, LoadingCalls.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class,
-            PoolCalls.class, RandomCalls.class, SettingCalls.class,
+            PoolCalls.class, RandomCalls.class, ReflectiveAccess.class, SettingCalls.class,
             SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
@@ -76,7 +78,8 @@ public final class Agent {
         jvm = instrumentation;
         Set<Module> heddle = Set.of(Agent.class.getModule());
         jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
-                Map.of("java.lang", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle, "sun.nio.fs", heddle),
+                Map.of("java.lang", heddle, "java.lang.invoke", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle,
+                        "sun.nio.fs", heddle),
                 Set.of(), Map.of());
         hashLoadedClasses();
         shareWithMockito();
@@ -167,7 +170,8 @@ public final class Agent {
         StreamCalls.isSimulated(FileDescriptor.in);
         SettingCalls.field(null, "");
         CollectorCalls.beforeReference(new Object());
-        initialize(SpecialCase.class, SimulatedThread.class, SimulatedJvm.class);
+        initialize(SpecialCase.class, IndirectCalls.class, ReflectiveAccess.class, SimulatedThread.class,
+                SimulatedJvm.class);
     }
 
     private static void initialize(Class<?>... types) {

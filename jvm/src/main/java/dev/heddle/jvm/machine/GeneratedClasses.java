@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +52,7 @@ public final class GeneratedClasses {
      * only the first process defines the class, and that must not change its execution.
      */
     private static Class<?> once(ClassLoader loader, byte[] bytes, Definer definer) throws Throwable {
+        LoadingCalls.watch(loader);
         Object result = SimulatedJvm.outside(() -> {
             try {
                 return knownOrNew(classesOf(loader), ByteBuffer.wrap(bytes), definer);
@@ -65,15 +67,18 @@ public final class GeneratedClasses {
     }
 
     private static synchronized Map<ByteBuffer, Reference<Class<?>>> classesOf(ClassLoader loader) {
-        return DEFINED.computeIfAbsent(loader, unknown -> new ConcurrentHashMap<>());
+        return DEFINED.computeIfAbsent(loader, unknown -> new HashMap<>());
     }
 
     private static Class<?> knownOrNew(Map<ByteBuffer, Reference<Class<?>>> classes, ByteBuffer bytes, Definer definer)
             throws ReflectiveOperationException {
-        if (!classes.containsKey(bytes)) {
-            // The loader keeps its classes, so the reference is not cleared while it is needed.
-            classes.put(bytes, new WeakReference<>((Class<?>) definer.define()));
+        // Several workers may generate the same class at once.
+        synchronized (classes) {
+            if (!classes.containsKey(bytes)) {
+                // The loader keeps its classes, so the reference is not cleared while it is needed.
+                classes.put(bytes, new WeakReference<>((Class<?>) definer.define()));
+            }
+            return classes.get(bytes).get();
         }
-        return classes.get(bytes).get();
     }
 }

@@ -2,9 +2,11 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,9 +27,26 @@ public final class LoadingCalls {
 
     @Intercept.Body(value = "java.lang.ClassLoader.loadClass", when = "isJdkLoader")
     public static Class<?> load(ClassLoader loader, String name) throws ClassNotFoundException {
+        if (loader instanceof URLClassLoader) {
+            watch(loader);
+        }
         return loader instanceof URLClassLoader own && hasWovenCopy(own, name)
                 ? wovenCopy(own, name)
                 : Carrier.current().loadOutside(loader, name);
+    }
+
+    /** Has the classes of a loader rewritten if the application has created that loader. */
+    static void watch(ClassLoader loader) {
+        ClassLoader known = Carrier.current().process().jvm().loader();
+        while (known != null && known != loader) {
+            known = known.getParent();
+        }
+        if (known == null) {
+            SimulatedJvm.outside(() -> {
+                JdkRewriter.addPluginLoader(loader);
+                return null;
+            });
+        }
     }
 
     /**

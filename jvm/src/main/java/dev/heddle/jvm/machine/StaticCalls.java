@@ -18,11 +18,8 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 
-/** The JDK's own static state, and the ways to reach the static fields of a class without naming it. */
+/** The JDK's own static state, and the calls that initialize a class. */
 public final class StaticCalls {
-    private static final String FIELD = "java.lang.reflect.Field.";
-    private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";
-
     private StaticCalls() {}
 
     /** Returns the state of the calling thread's process, or null outside of a simulation. */
@@ -155,34 +152,11 @@ public final class StaticCalls {
         }
     }
 
-    @Intercept.BeforeCall(value = {FIELD + "get", FIELD + "getBoolean", FIELD + "getByte", FIELD + "getChar",
-        FIELD + "getShort", FIELD + "getInt", FIELD + "getLong", FIELD + "getFloat", FIELD + "getDouble",
-        FIELD + "set", FIELD + "setBoolean", FIELD + "setByte", FIELD + "setChar", FIELD + "setShort",
-        FIELD + "setInt", FIELD + "setLong", FIELD + "setFloat", FIELD + "setDouble"},
-            by = Intercept.Callers.CODE_UNDER_TEST)
-    public static void beforeAccess(Field field) {
-        if (field != null && (Modifier.isStatic(field.getModifiers()) || field.getDeclaringClass().isEnum())) {
-            Instructions.useStatics(field.getDeclaringClass());
-        }
-    }
-
-    /**
-     * Loads the static fields of a class before a handle to them is created. Accesses through the handle are not
-     * intercepted, and see the values that were loaded last. So they are correct only directly after this call, or in
-     * the class itself.
-     */
-    @Intercept.BeforeCall(value = {LOOKUP + "findStaticVarHandle", LOOKUP + "findStaticGetter",
-        LOOKUP + "findStaticSetter", LOOKUP + "ensureInitialized", "sun.misc.Unsafe.ensureClassInitialized"},
-            by = Intercept.Callers.CODE_UNDER_TEST)
-    public static void beforeHandle(Object lookup, Class<?> type) {
+    @Intercept.BeforeCall(value = {"java.lang.invoke.MethodHandles$Lookup.ensureInitialized",
+        "sun.misc.Unsafe.ensureClassInitialized"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeInitializing(Object receiver, Class<?> type) {
         if (type != null) {
             Instructions.useStatics(type);
         }
-    }
-
-    @Intercept.BeforeCall(value = {LOOKUP + "unreflectVarHandle", LOOKUP + "unreflectGetter",
-        LOOKUP + "unreflectSetter", "sun.misc.Unsafe.staticFieldBase"}, by = Intercept.Callers.CODE_UNDER_TEST)
-    public static void beforeHandle(Object lookup, Field field) {
-        beforeAccess(field);
     }
 }

@@ -40,10 +40,10 @@ public final class ClassRewriter implements Opcodes {
 
     /** The amount of code that is added to a method. It is reduced until the method fits the limits of the JVM. */
     private enum Detail {
-        FULL, WITHOUT_POINTS, GUARDS_AT_ENTRY;
+        FULL, WITHOUT_POINTS;
 
         Detail less(RuntimeException tooLarge) {
-            if (this == GUARDS_AT_ENTRY) {
+            if (this == WITHOUT_POINTS) {
                 throw new IllegalArgumentException(tooLarge.getMessage(), tooLarge);
             }
             return values()[ordinal() + 1];
@@ -130,7 +130,7 @@ public final class ClassRewriter implements Opcodes {
         if (applicationOrLibrary && detail == Detail.FULL) {
             points.markLoops(method);
         }
-        statics.guardAccesses(method, detail == Detail.GUARDS_AT_ENTRY);
+        statics.divertAccesses(type, method);
         callSites.rewrite(type, method);
     }
 

@@ -81,7 +81,7 @@ public final class Classes {
             return null;
         }
         for (FieldNode field : type.fields) {
-            if (field.name.equals(instruction.name)) {
+            if (field.name.equals(instruction.name) && field.desc.equals(instruction.desc)) {
                 return new Declared(type, field);
             }
         }

@@ -23,8 +23,8 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * Lets each process construct the constants of an enum for itself, although the constants keep their identity.
  *
  * <p>The constants are allocated once. Each constructor gets a copy that is an ordinary method, and the enum's
- * initializer calls these copies on the existing objects. The fields of the constants are then saved and loaded
- * together with the enum's static fields. An enum that consists only of literals is left as it is.
+ * initializer calls these copies on the existing objects. The fields of the constants belong to a process, like
+ * the enum's static fields. An enum that consists only of literals is left as it is.
  */
 public final class EnumConstants implements Opcodes {
     /** Returns the class of each constant: {@code Class[] ()}. */
@@ -73,12 +73,6 @@ public final class EnumConstants implements Opcodes {
                 .anyMatch(code -> code instanceof FieldInsnNode field && belongsToProcess(field.owner));
     }
 
-    /** Returns true if all fields of the constants of an enum were declared final. */
-    boolean hasFinalFields(ClassNode type) {
-        return family(classes.outline(type.name)).stream().flatMap(member -> member.fields.stream())
-                .allMatch(field -> (field.access & ACC_FINAL) != 0);
-    }
-
     /** Returns an enum and the bodies of its constants. */
     private List<ClassNode> family(ClassNode type) {
         return Stream.concat(Stream.of(type.name), allocations(type).stream().map(allocation -> allocation.desc))
@@ -118,7 +112,6 @@ public final class EnumConstants implements Opcodes {
     /** Rewrites a class that {@link #belongsToProcess}. */
     void rewrite(ClassNode type) {
         String enumName = type.superName.equals(ENUM) ? type.name : type.superName;
-        type.fields.stream().filter(field -> !Code.isStatic(field.access)).forEach(field -> field.access &= ~ACC_FINAL);
         for (MethodNode constructor : List.copyOf(type.methods)) {
             if (constructor.name.equals(CONSTRUCTOR)) {
                 MethodNode copy = new MethodNode(ACC_SYNTHETIC, CONSTRUCT, constructor.desc, null, null);

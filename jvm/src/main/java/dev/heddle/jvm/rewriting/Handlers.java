@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.objectweb.asm.Type;
 
 /** The methods that rewritten code calls. */
 public final class Handlers {
@@ -17,8 +18,9 @@ public final class Handlers {
         LOCK_OF("lockOf"),
         ENUM_CONSTANT("enumConstant"),
         NAME_CONSTANT("nameConstant"),
-        READ_INTERFACE_FIELD("readInterfaceField"),
-        WRITE_INTERFACE_FIELD("writeInterfaceField"),
+        STATIC_CELL("staticCell"),
+        CONSTANT_CELL("constantCell"),
+        INTERFACE_CELL("interfaceCell"),
         USE_STATICS("useStatics"),
         BEGIN_INITIALIZER("beginInitializer"),
         END_INITIALIZER("endInitializer"),
@@ -65,6 +67,28 @@ public final class Handlers {
 
     List<Interception> all() {
         return all;
+    }
+
+    /** Returns the handler that replaces the application's calls of a method of the JDK, or null. */
+    public Method insteadOf(Method member) {
+        return handler(Interception.Kind.CALL, member);
+    }
+
+    /** Returns the handler that precedes the application's calls of a method of the JDK, or null. */
+    public Method before(Method member) {
+        return handler(Interception.Kind.BEFORE_CALL, member);
+    }
+
+    private Method handler(Interception.Kind kind, Method member) {
+        for (Interception one : named(member.getName())) {
+            if (one.kind() == kind && one.callers() != Intercept.Callers.JDK
+                    && one.owner().equals(Type.getInternalName(member.getDeclaringClass()))
+                    && one.accepts(Code.values(
+                            one.owner(), Type.getMethodDescriptor(member), Code.isStatic(member.getModifiers())))) {
+                return one.handler();
+            }
+        }
+        return null;
     }
 
     /** Returns the interceptions of members with this name. */

@@ -6,9 +6,11 @@ import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Method;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.WeakHashMap;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -41,6 +43,9 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "java/util/HashMap", "java/util/Hashtable", "java/util/IdentityHashMap", "java/util/ImmutableCollections",
             "java/util/KeyValueHolder", "java/util/Objects", "java/util/Random", "java/util/Timer",
             "java/util/TimerTask", "java/util/TimerThread", "java/util/TreeMap", "java/util/WeakHashMap",
+            "java/net/HttpCookie", "java/text/SimpleDateFormat", "java/util/zip/ZipOutputStream",
+            "sun/security/ssl/PreSharedKeyExtension", "sun/security/ssl/SSLSessionContextImpl",
+            "sun/security/ssl/SSLSessionImpl", "sun/security/ssl/SessionTicketExtension",
             "sun/util/locale/provider/CalendarProviderImpl");
 
     /**
@@ -53,6 +58,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "sun/nio/fs/UnixFileAttributeViews", "sun/nio/fs/UnixFileAttributes", "sun/nio/fs/UnixFileSystem",
             "sun/nio/fs/UnixFileSystemProvider", "sun/nio/fs/UnixSecureDirectoryStream",
             "sun/nio/fs/UnixUserDefinedFileAttributeView", "sun/nio/fs/UnixUserPrincipals");
+
+    /** The class loaders that applications have created. Their classes are rewritten like {@link #CALLERS}. */
+    private static final Set<ClassLoader> PLUGIN_LOADERS =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private static volatile JdkRewriter installed;
 
@@ -101,6 +110,11 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         } catch (ReflectiveOperationException | UnmodifiableClassException e) {
             throw new IllegalStateException("cannot rewrite the classes of this JDK: " + e, e);
         }
+    }
+
+    /** Intercepts calls and locks in the classes that a loader of the application defines from now on. */
+    public static void addPluginLoader(ClassLoader loader) {
+        PLUGIN_LOADERS.add(loader);
     }
 
     public static boolean isInstalled() {
@@ -224,6 +238,9 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
+        if (loader != null && old == null && PLUGIN_LOADERS.contains(loader)) {
+            return rewritePlugin(bytes);
+        }
         try {
             return name != null && isRewritten(loader, name) ? rewrite(name, bytes) : null;
         } catch (RuntimeException | Error e) {
@@ -231,6 +248,15 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             failure = cannotRewrite(name.replace('/', '.'), e);
             return null;
         }
+    }
+
+    private byte[] rewritePlugin(byte[] bytes) {
+        ClassNode type = Code.read(bytes, 0);
+        MethodReferences.expand(type, callSites::intercepts);
+        for (MethodNode method : type.methods) {
+            callSites.rewrite(type, method);
+        }
+        return Code.write(type, bytes);
     }
 
     private byte[] rewrite(String name, byte[] original) {

@@ -4,7 +4,10 @@ import dev.heddle.harness.library.SpecialCase;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -21,26 +24,27 @@ import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Gives each process its own values of a class's static fields.
+ * Gives each process its own values of a class's variables: its static fields, and the fields of an enum's constants.
  *
- * <p>The fields stay where they are, so that reflection and {@code VarHandle}s still find them. The class gets methods
- * that save and load all of them, and its initializer becomes an ordinary method. Each use of the class is preceded by
- * a call that loads the values of the running process, or runs the initializer for that process.
+ * <p>Each variable gets a getter and a setter, which use a cell of the running process, and all accesses become calls
+ * of these. The class's initializer becomes an ordinary method, which runs when a process first uses the class.
  */
 public final class StaticFields implements Opcodes {
+    /** The beginning of the names of all methods that rewriting adds to a class. */
+    public static final String GENERATED_PREFIX = "heddle$";
     /** The class's former initializer: {@code void ()}. */
-    public static final String INITIALIZE = "heddle$initialize";
-    /** Returns the values of all fields: {@code Object[] ()}. */
-    public static final String SAVE = "heddle$save";
-    /** Sets all fields: {@code void (Object[])}. */
-    public static final String LOAD = "heddle$load";
-    /** Returns true if all fields were declared final: {@code boolean ()}. */
-    public static final String ARE_FINAL = "heddle$areFinal";
+    public static final String INITIALIZE = GENERATED_PREFIX + "initialize";
+    /** Returns "ACCESS KIND NAME;" for each variable, with the first letter of its descriptor: {@code String ()}. */
+    public static final String LAYOUT = GENERATED_PREFIX + "layout";
+    /** The beginnings of the names of a variable's static accessors. The name of the variable follows. */
+    public static final String GETTER = GENERATED_PREFIX + "get$";
+    public static final String SETTER = GENERATED_PREFIX + "set$";
 
     private static final int GENERATED = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
+    private static final int VISIBILITY = ACC_PUBLIC | ACC_PROTECTED | ACC_PRIVATE;
     private static final String INITIALIZER = "<clinit>";
-    private static final List<Class<?>> BOXES = List.of(Void.class, Boolean.class, Character.class, Byte.class,
-            Short.class, Integer.class, Float.class, Long.class, Double.class);
+    /** The number of characters that surely fit into one constant of a class file. */
+    private static final int CONSTANT_LENGTH = 20_000;
 
     private final Handlers handlers;
     private final Classes classes;
@@ -56,7 +60,7 @@ public final class StaticFields implements Opcodes {
     boolean arePerProcess(ClassNode type) {
         if (classes.scope(type.name).compareTo(Scope.LIBRARY) < 0
                 && !SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(type.name)
-                || initializer(type) == null && variables(type).isEmpty()) {
+                || initializer(type) == null && type.fields.stream().noneMatch(field -> isVariable(type, field))) {
             return false;
         } else if ((type.access & ACC_ENUM) != 0) {
             return enums.belongsToProcess(type.name);
@@ -75,136 +79,149 @@ public final class StaticFields implements Opcodes {
         return type.methods.stream().filter(method -> method.name.equals(INITIALIZER)).findFirst().orElse(null);
     }
 
-    private static List<FieldNode> variables(ClassNode type) {
-        return type.fields.stream().filter(StaticFields::isVariable).toList();
+    public static boolean isAccessor(String methodName) {
+        return methodName.startsWith(GETTER) || methodName.startsWith(SETTER);
     }
 
-    private static boolean isVariable(FieldNode field) {
-        return Code.isStatic(field.access) && (field.value == null || (field.access & ACC_FINAL) == 0);
+    /** Returns the variables of a class. Fields that the weaver has added are not among them. */
+    private List<FieldNode> variables(ClassNode type) {
+        ClassNode original = Objects.requireNonNullElse(classes.outline(type.name), type);
+        return original.fields.stream().filter(field -> isVariable(original, field)).toList();
     }
 
-    /**
-     * Inserts a guard before each access to a static field that belongs to a process. The guard loads the values of the
-     * running process.
-     *
-     * @param atEntry true to guard each class only once, at the beginning, which is enough unless the method waits
-     */
-    void guardAccesses(MethodNode method, boolean atEntry) {
-        Set<String> guarded = new HashSet<>();
-        LabelNode start = new LabelNode();
-        method.instructions.insert(start);
+    private boolean isVariable(ClassNode type, FieldNode field) {
+        return Code.isStatic(field.access)
+                ? field.value == null || (field.access & ACC_FINAL) == 0
+                : enums.belongsToProcess(type.name);
+    }
+
+    /** Replaces a method's accesses to variables by calls. */
+    void divertAccesses(ClassNode type, MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction instanceof FieldInsnNode access && isPerProcess(access)) {
-                if (isInterface(classes.field(access).type())) {
-                    method.instructions.insert(access, accessInInterface(access));
-                    method.instructions.remove(access);
-                } else if (!atEntry || guarded.add(access.owner)) {
-                    method.instructions.insertBefore(atEntry ? start : access, guard(access.owner));
-                }
+            Classes.Declared declared = instruction instanceof FieldInsnNode access ? classes.field(access) : null;
+            if (declared != null && isVariable(declared.type(), declared.field()) && arePerProcess(declared.type())) {
+                method.instructions.insert(instruction, divert(type, (FieldInsnNode) instruction, declared));
+                method.instructions.remove(instruction);
             }
         }
     }
 
-    private boolean isPerProcess(FieldInsnNode access) {
-        Classes.Declared declared = classes.field(access);
-        return declared != null && (declared.is(ACC_STATIC)
-                ? isVariable(declared.field()) && arePerProcess(declared.type())
-                : enums.belongsToProcess(declared.type().name));
+    private InsnList divert(ClassNode caller, FieldInsnNode access, Classes.Declared declared) {
+        boolean ofInterface = isInterface(declared.type());
+        if (ofInterface && (!access.owner.equals(declared.type().name) || (caller.version & 0xFFFF) < V1_8)) {
+            // The static methods of an interface are not inherited, and a class from before Java 8 cannot call them.
+            InsnList code = Code.of(new LdcInsnNode(Type.getObjectType(access.owner)), new LdcInsnNode(access.name),
+                    Code.call(handlers.get(Handlers.Fixed.INTERFACE_CELL)));
+            code.add(read(Type.getType(access.desc)));
+            return code;
+        }
+        boolean reads = access.getOpcode() == GETSTATIC || access.getOpcode() == GETFIELD;
+        return Code.of(new MethodInsnNode(INVOKESTATIC, access.owner, (reads ? GETTER : SETTER) + access.name,
+                descriptor(declared.type(), declared.field(), reads), ofInterface));
     }
 
-    /** Returns the replacement of an access to the field of an interface, which cannot be assigned twice. */
-    private InsnList accessInInterface(FieldInsnNode access) {
-        boolean reads = access.getOpcode() == GETSTATIC;
-        InsnList code = reads ? Code.of() : box(access.desc);
-        code.add(Code.of(new LdcInsnNode(Type.getObjectType(access.owner)), new LdcInsnNode(access.name), Code.call(
-                handlers.get(reads ? Handlers.Fixed.READ_INTERFACE_FIELD : Handlers.Fixed.WRITE_INTERFACE_FIELD))));
-        code.add(reads ? unbox(access.desc) : Code.of());
-        return code;
-    }
-
-    private InsnList guard(String type) {
-        return Code.of(new LdcInsnNode(Type.getObjectType(type)), Code.call(handlers.get(Handlers.Fixed.USE_STATICS)));
+    private static String descriptor(ClassNode type, FieldNode field, boolean ofGetter) {
+        String receiver = Code.isStatic(field.access) ? "" : "L" + type.name + ";";
+        return "(" + receiver + (ofGetter ? ")" + field.desc : field.desc + ")V");
     }
 
     /** Rewrites a class whose static fields {@linkplain #arePerProcess belong to a process}. */
     void rewrite(ClassNode type) {
         MethodNode initializer = initializer(type);
         if (initializer == null) {
-            add(type, INITIALIZE, "()V", Code.of(new InsnNode(RETURN)));
+            initializer = add(type, GENERATED, INITIALIZE, "()V", Code.of(new InsnNode(RETURN)));
         } else {
-            for (MethodNode method : type.methods) {
-                boolean entry = Code.isStatic(method.access) || method.name.equals("<init>");
-                if (entry && method != initializer && !method.name.equals(EnumConstants.CLASSES)
-                        && method.instructions.size() > 0) {
-                    method.instructions.insert(guard(type.name));
-                }
-            }
+            initializeAtEntries(type);
             initializer.name = INITIALIZE;
             initializer.access = GENERATED;
         }
-        List<FieldNode> fields = isInterface(type) ? List.of() : variables(type);
-        // Scala 2.12 does not declare the field of a singleton object as final.
-        boolean allFinal = fields.stream()
-                .allMatch(field -> (field.access & ACC_FINAL) != 0 || field.name.equals("MODULE$"))
-                && ((type.access & ACC_ENUM) == 0 || enums.hasFinalFields(type));
-        fields.forEach(field -> field.access &= ~ACC_FINAL);
-        add(type, ARE_FINAL, "()Z", Code.of(new InsnNode(allFinal ? ICONST_1 : ICONST_0), new InsnNode(IRETURN)));
-        add(type, SAVE, "()[Ljava/lang/Object;", save(type, fields));
-        add(type, LOAD, "([Ljava/lang/Object;)V", load(type, fields));
+        List<FieldNode> variables = variables(type);
+        // A constant has the fields of its enum, followed by those of its own body.
+        int ofConstant = enums.belongsToProcess(type.superName) ? countOfConstant(type.superName) : 0;
+        int ofClass = 0;
+        for (FieldNode field : variables) {
+            addAccessors(type, field, Code.isStatic(field.access) ? ofClass++ : ofConstant++);
+            if (field.value != null && Code.isStatic(field.access)) {
+                initializer.instructions.insert(Code.of(new LdcInsnNode(field.value), new MethodInsnNode(
+                        INVOKESTATIC, type.name, SETTER + field.name, descriptor(type, field, false))));
+            }
+        }
+        // The weaver's fields are still assigned directly, by a method that is no longer the initializer.
+        type.fields.stream().filter(field -> field.name.startsWith("ajc$") && !isInterface(type))
+                .forEach(field -> field.access &= ~ACC_FINAL);
+        add(type, GENERATED, LAYOUT, "()Ljava/lang/String;", layout(variables));
     }
 
-    private static void add(ClassNode type, String name, String descriptor, InsnList code) {
-        MethodNode method = new MethodNode(GENERATED, name, descriptor, null, null);
-        method.instructions = code;
-        type.methods.add(method);
+    private int countOfConstant(String enumName) {
+        return (int) classes.outline(enumName).fields.stream().filter(field -> !Code.isStatic(field.access)).count();
     }
 
-    private static InsnList save(ClassNode type, List<FieldNode> fields) {
-        InsnList code = Code.of(new LdcInsnNode(fields.size()), new TypeInsnNode(ANEWARRAY, "java/lang/Object"));
-        for (int i = 0; i < fields.size(); i++) {
-            FieldNode field = fields.get(i);
-            code.add(Code.of(new InsnNode(DUP), new LdcInsnNode(i),
-                    new FieldInsnNode(GETSTATIC, type.name, field.name, field.desc)));
-            code.add(box(field.desc));
-            code.add(new InsnNode(AASTORE));
+    /** Makes the constructors and static methods of a class initialize it for the running process. */
+    private void initializeAtEntries(ClassNode type) {
+        for (MethodNode method : type.methods) {
+            boolean entry = Code.isStatic(method.access) || method.name.equals("<init>");
+            if (entry && !method.name.equals(INITIALIZER) && !method.name.equals(EnumConstants.CLASSES)
+                    && method.instructions.size() > 0) {
+                method.instructions.insert(Code.of(new LdcInsnNode(Type.getObjectType(type.name)),
+                        Code.call(handlers.get(Handlers.Fixed.USE_STATICS))));
+            }
+        }
+    }
+
+    private void addAccessors(ClassNode type, FieldNode field, int index) {
+        boolean isStatic = Code.isStatic(field.access);
+        Supplier<InsnList> cell = () -> Code.of(
+                isStatic ? new LdcInsnNode(Type.getObjectType(type.name)) : new VarInsnNode(ALOAD, 0),
+                new LdcInsnNode(index),
+                Code.call(handlers.get(isStatic ? Handlers.Fixed.STATIC_CELL : Handlers.Fixed.CONSTANT_CELL)));
+        Type value = Type.getType(field.desc);
+        int access = field.access & VISIBILITY | ACC_STATIC | ACC_SYNTHETIC;
+
+        InsnList getter = cell.get();
+        getter.add(read(value));
+        getter.add(new InsnNode(value.getOpcode(IRETURN)));
+        add(type, access, GETTER + field.name, descriptor(type, field, true), getter);
+
+        InsnList setter = cell.get();
+        setter.add(element(value));
+        setter.add(Code.of(new VarInsnNode(value.getOpcode(ILOAD), isStatic ? 0 : 1),
+                new InsnNode(value.getOpcode(IASTORE)), new InsnNode(RETURN)));
+        add(type, access, SETTER + field.name, descriptor(type, field, false), setter);
+    }
+
+    /** Returns the instructions that turn a cell into its value. */
+    private static InsnList read(Type value) {
+        InsnList code = element(value);
+        code.add(new InsnNode(value.getOpcode(IALOAD)));
+        if (value.getSort() >= Type.ARRAY) {
+            code.add(new TypeInsnNode(CHECKCAST, value.getInternalName()));
+        }
+        return code;
+    }
+
+    /** Returns the instructions that turn a cell into an array and an index. */
+    private static InsnList element(Type value) {
+        String element = value.getSort() >= Type.ARRAY ? "Ljava/lang/Object;" : value.getDescriptor();
+        return Code.of(new TypeInsnNode(CHECKCAST, "[" + element), new InsnNode(ICONST_0));
+    }
+
+    private static InsnList layout(List<FieldNode> variables) {
+        String text = variables.stream().map(field -> field.access + " " + field.desc.charAt(0) + " " + field.name)
+                .collect(Collectors.joining(";"));
+        InsnList code = Code.of(new LdcInsnNode(""));
+        for (int start = 0; start < text.length(); start += CONSTANT_LENGTH) {
+            code.add(Code.of(new LdcInsnNode(text.substring(start, Math.min(text.length(), start + CONSTANT_LENGTH))),
+                    new MethodInsnNode(
+                            INVOKEVIRTUAL, "java/lang/String", "concat", "(Ljava/lang/String;)Ljava/lang/String;")));
         }
         code.add(new InsnNode(ARETURN));
         return code;
     }
 
-    private static InsnList load(ClassNode type, List<FieldNode> fields) {
-        InsnList code = new InsnList();
-        for (int i = 0; i < fields.size(); i++) {
-            FieldNode field = fields.get(i);
-            code.add(Code.of(new VarInsnNode(ALOAD, 0), new LdcInsnNode(i), new InsnNode(AALOAD)));
-            code.add(unbox(field.desc));
-            code.add(new FieldInsnNode(PUTSTATIC, type.name, field.name, field.desc));
-        }
-        code.add(new InsnNode(RETURN));
-        return code;
-    }
-
-    /** Returns the instructions that turn a value of a type into an object. */
-    private static InsnList box(String descriptor) {
-        Type value = Type.getType(descriptor);
-        if (value.getSort() >= Type.ARRAY) {
-            return Code.of();
-        }
-        Type box = Type.getType(BOXES.get(value.getSort()));
-        return Code.of(
-                new MethodInsnNode(INVOKESTATIC, box.getInternalName(), "valueOf",
-                        Type.getMethodDescriptor(box, value)));
-    }
-
-    /** Returns the instructions that turn an object into a value of a type. */
-    private static InsnList unbox(String descriptor) {
-        Type value = Type.getType(descriptor);
-        if (value.getSort() >= Type.ARRAY) {
-            return Code.of(new TypeInsnNode(CHECKCAST, value.getInternalName()));
-        }
-        String box = Type.getInternalName(BOXES.get(value.getSort()));
-        return Code.of(new TypeInsnNode(CHECKCAST, box),
-                new MethodInsnNode(INVOKEVIRTUAL, box, value.getClassName() + "Value",
-                        Type.getMethodDescriptor(value)));
+    private static MethodNode add(ClassNode type, int access, String name, String descriptor, InsnList code) {
+        MethodNode method = new MethodNode(access, name, descriptor, null, null);
+        method.instructions = code;
+        type.methods.add(method);
+        return method;
     }
 }

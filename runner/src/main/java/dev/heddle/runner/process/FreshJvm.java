@@ -30,6 +30,8 @@ public class FreshJvm {
     static final String SCRIPT = System.getProperty("heddle.command");
 
     static final String CLASS_PATH = System.getProperty("java.class.path");
+    /** The main class or the jar, followed by the arguments. */
+    private static final String JAVA_COMMAND = System.getProperty("sun.java.command", "");
     private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private final String mainClass;
@@ -63,7 +65,9 @@ public class FreshJvm {
         Path err = folder.resolve("err");
         try {
             List<String> flags = new ArrayList<>(moreFlags);
-            flags.add(AgentJar.flag(folder.resolve("agent.jar")));
+            if (!startsLikeThisJvm()) {
+                flags.add(AgentJar.flag(folder.resolve("agent.jar")));
+            }
             List<String> command = command(flags, arguments);
             Process process = new ProcessBuilder(command)
                     .redirectOutput(out.toFile())
@@ -110,11 +114,17 @@ public class FreshJvm {
                 .filter(flag -> OWN.stream().noneMatch(flag::startsWith))
                 .forEach(command::add);
         command.addAll(moreFlags);
-        command.add("-cp");
-        command.add(classPath);
-        command.add(mainClass);
+        command.addAll(startsLikeThisJvm() ? List.of("-jar", classPath) : List.of("-cp", classPath, mainClass));
         command.addAll(arguments);
         return command;
+    }
+
+    /**
+     * Returns true if this JVM was started with {@code -jar}, and the child runs the same jar. The child must then start
+     * in the same way, because the start decides the identity hashes of some classes of the JDK.
+     */
+    private boolean startsLikeThisJvm() {
+        return classPath.equals(CLASS_PATH) && JAVA_COMMAND.startsWith(classPath);
     }
 
     private static int exit(Process process) throws IOException {

@@ -1,18 +1,10 @@
 package dev.heddle.canary;
 
-import java.lang.management.ManagementFactory;
+import javax.management.remote.JMXConnectionNotification;
 
-/** Sends the real time, which it reads by reflection. */
+/** Sends the real time, which it gets from a part of the JDK that Heddle does not control. */
 public final class StartTime extends Canary {
     public StartTime() {
-        super(StartTime::realMillis);
-    }
-
-    private static Object realMillis() {
-        try {
-            return System.class.getMethod("currentTimeMillis").invoke(null);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        super(() -> new JMXConnectionNotification("type", "source", "id", 0, null, null).getTimeStamp());
     }
 }

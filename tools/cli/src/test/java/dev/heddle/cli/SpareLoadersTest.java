@@ -40,15 +40,6 @@ class SpareLoadersTest {
     }
 
     @Test
-    void theLoaderOfARunningWorkerIsKept() {
-        try (ScenarioSource source = open("WhichAkka")) {
-            source.forWorker();
-        }
-
-        assertEquals(0, spare.size());
-    }
-
-    @Test
     void theLoaderOfARunningSimulationIsKept() {
         ScenarioSource source = open("WhichAkka");
         SimulatedJvm.define(new StaticState(), classes.loader(), () -> {

@@ -129,7 +129,6 @@ final class ClassNames {
     static Object constant(Class<?> type, String name) {
         try {
             Field field = type.getDeclaredField(name);
-            Instructions.useStatics(type);
             return Modifier.isStatic(field.getModifiers()) && field.trySetAccessible() ? field.get(null) : null;
         } catch (ReflectiveOperationException e) {
             return null;

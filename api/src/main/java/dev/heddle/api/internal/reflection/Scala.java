@@ -44,7 +44,6 @@ public final class Scala {
     public static Object companion(Class<?> type) {
         try {
             Class<?> companion = Class.forName(type.getName() + "$", true, type.getClassLoader());
-            Instructions.useStatics(companion);
             return companion.getField("MODULE$").get(null);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type.getName() + " has no companion object", e);

@@ -28,7 +28,7 @@ public final class Catalog {
 
     /**
      * The classes of the bundled targets that have been used, by the name of their folder. All targets and workers of
-     * this process share these classes, because the bundled targets have no static state.
+     * this process share these classes.
      */
     private static final Map<String, TargetClassPath> OPENED = new HashMap<>();
 

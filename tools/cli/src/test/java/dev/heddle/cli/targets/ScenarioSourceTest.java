@@ -41,25 +41,14 @@ class ScenarioSourceTest {
     }
 
     @Test
-    void aLoadThatFailsLeavesTheOthersOpen() throws IOException {
-        Path later = Files.createDirectory(folder.resolve("later"));
-        try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar(), later))) {
-            TargetFactory first = source.forWorker();
-            Files.delete(later);
-            assertThrows(UsageException.class, source::forWorker);
-            assertEquals(2, first.create(2, NetworkKind.FIFO, List.of(), new TreeMap<>()).nodes().size());
-        }
-    }
-
-    @Test
-    void theClassesOfAWorkerAreReusedOnceItHasEnded() throws Exception {
+    void allWorkersShareTheClassesOfAScenario() throws Exception {
         try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar()))) {
-            FutureTask<TargetFactory> taken = new FutureTask<>(source::forWorker);
-            Thread worker = new Thread(taken);
+            TargetFactory own = source.forWorker();
+            FutureTask<TargetFactory> other = new FutureTask<>(source::forWorker);
+            Thread worker = new Thread(other);
             worker.start();
             worker.join();
-            assertSame(taken.get(), source.forWorker());
-            assertNotSame(taken.get(), source.factory());
+            assertSame(own, other.get());
         }
     }
 }

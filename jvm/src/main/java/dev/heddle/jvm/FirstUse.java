@@ -1,0 +1,55 @@
+package dev.heddle.jvm;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The right to run an initializer whose values may turn out to be constants. All simulations must get the same
+ * constants, so only one of them has this right at a time. It covers all classes of a loader, because two simulations
+ * could otherwise wait for each other in initializers that form a cycle.
+ */
+final class FirstUse {
+    private static final Map<ClassLoader, FirstUse> ALL = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /**
+     * The time without progress after which a user goes on without the right. The owner may be waiting for a real lock
+     * that this user holds, such as that of a class which the JVM is initializing.
+     */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A simulation, a thread outside of all simulations, or null. */
+    private Object owner;
+    private int initializers;
+    private volatile long lastProgressNanos;
+
+    static FirstUse of(ClassLoader loader) {
+        return ALL.computeIfAbsent(loader, unknown -> new FirstUse());
+    }
+
+    /** Waits until no other user is in such an initializer. Returns true if the user has got the right. */
+    boolean begin(Object user) {
+        while (!tryBegin(user)) {
+            if (System.nanoTime() - lastProgressNanos > PATIENCE_NANOS) {
+                return false;
+            }
+            Thread.yield();
+        }
+        return true;
+    }
+
+    private synchronized boolean tryBegin(Object user) {
+        if (owner == null || owner == user) {
+            owner = user;
+            initializers++;
+            lastProgressNanos = System.nanoTime();
+        }
+        return owner == user;
+    }
+
+    synchronized void end() {
+        owner = --initializers == 0 ? null : owner;
+        lastProgressNanos = System.nanoTime();
+    }
+}
