@@ -23,7 +23,7 @@ final class Spinning {
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
     /** The charge after which a loop counts as waiting. Its pauses then grow faster than its charges. */
-    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The virtual time after which the loop of a handler or task counts as endless. A thread of the application may

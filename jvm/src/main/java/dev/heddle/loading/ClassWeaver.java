@@ -13,7 +13,7 @@ final class ClassWeaver {
     private final Aspects aspects;
     private final Function<String, byte[]> classBytes;
     private final BiConsumer<String, byte[]> generated;
-    private final ClassRewriter rewriter;
+    final ClassRewriter rewriter;
     private BiFunction<String, byte[], byte[]> weaver;
 
     /**

@@ -2,6 +2,8 @@ package dev.heddle.loading;
 
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.ClassRewriter;
+import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.IOException;
 import java.net.URL;
@@ -23,7 +25,7 @@ import java.util.jar.JarFile;
  * The class loader of the code under test. Loads each class from its {@link Origin}, and defines {@link
  * TargetClasses}.
  */
-final class TargetClassLoader extends ClassLoader {
+final class TargetClassLoader extends ClassLoader implements RewriterOwner {
 
     static {
         registerAsParallelCapable();
@@ -72,6 +74,11 @@ final class TargetClassLoader extends ClassLoader {
             throw missing;
         }
         return (Class<?>) result;
+    }
+
+    @Override
+    public ClassRewriter rewriter() {
+        return classes.rewriter();
     }
 
     Scope scope(String className) {

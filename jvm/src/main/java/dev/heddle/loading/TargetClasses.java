@@ -2,6 +2,7 @@ package dev.heddle.loading;
 
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.agent.Agent;
+import dev.heddle.jvm.rewriting.ClassRewriter;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -118,6 +119,11 @@ final class TargetClasses {
     ClassArchive.Stored addWoven(String name, byte[] bytes) {
         byte[] woven = jarWeaver.prepare(name, "Heddle's jar", bytes);
         return archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven);
+    }
+
+    /** Returns a rewriter for classes that are not kept in the archives. */
+    ClassRewriter rewriter() {
+        return folderWeaver.rewriter;
     }
 
     private static String packageOf(String name) {

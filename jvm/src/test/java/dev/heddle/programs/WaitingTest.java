@@ -34,6 +34,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -217,6 +218,17 @@ class WaitingTest {
             note(new TreeSet<>(List.of(System.currentTimeMillis(), reference.getAsLong(), new Date().getTime(),
                     Instant.now().toEpochMilli(), Clock.systemUTC().millis(), InstantSource.system().millis(),
                     Calendar.getInstance().getTimeInMillis(), ZonedDateTime.now().toInstant().toEpochMilli())));
+        }));
+    }
+
+    @Test
+    void aLongLoopTakesTheTimeThatItIsCharged() {
+        assertEquals("done at 3s", story(() -> {
+            AtomicLong rounds = new AtomicLong();
+            while (rounds.get() < 25_000_000) {
+                rounds.lazySet(rounds.getPlain() + 1);
+            }
+            noteTime("done");
         }));
     }
 }

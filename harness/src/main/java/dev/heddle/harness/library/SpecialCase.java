@@ -34,7 +34,7 @@ public enum SpecialCase {
 
     /** Runtimes and tools that keep nothing of an application in their static fields, or cannot start twice. */
     STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.mockito.", "net.bytebuddy.", "org.objenesis.",
-            "org.aspectj."),
+            "org.aspectj.", "*$MockitoMock$"),
 
     /** SLF4J keeps nothing of an application either, unless the class path has a backend for it. */
     LOGGING_FACADE("org.slf4j."),

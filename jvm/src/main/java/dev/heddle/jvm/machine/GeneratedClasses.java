@@ -2,6 +2,7 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.lang.invoke.MethodHandles;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
@@ -18,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The classes that libraries such as Guice generate while they run. Each process generates them again, under the same
  * names, but a class loader accepts a name only once. So a later process gets the class that the first process has
- * defined.
+ * defined. It is rewritten like a class of a library, so each process has its own static fields.
  */
 public final class GeneratedClasses {
     private static final Map<ClassLoader, Map<ByteBuffer, Reference<Class<?>>>> DEFINED = new WeakHashMap<>();
@@ -27,24 +28,24 @@ public final class GeneratedClasses {
 
     @FunctionalInterface
     private interface Definer {
-        Object define() throws ReflectiveOperationException;
+        Object define(byte[] bytes) throws ReflectiveOperationException;
     }
 
     @Intercept.Body("java.lang.ClassLoader.defineClass")
     public static Class<?> define(
             ClassLoader loader, String name, byte[] bytes, int offset, int length, ProtectionDomain domain)
             throws Throwable {
-        return once(loader, Arrays.copyOfRange(bytes, offset, offset + length), () -> {
+        return once(loader, Arrays.copyOfRange(bytes, offset, offset + length), rewritten -> {
             Method original = ClassLoader.class.getDeclaredMethod(
                     "defineClass", String.class, byte[].class, int.class, int.class, ProtectionDomain.class);
             original.setAccessible(true);
-            return original.invoke(loader, name, bytes, offset, length, domain);
+            return original.invoke(loader, name, rewritten, 0, rewritten.length, domain);
         });
     }
 
     @Intercept.Body("java.lang.invoke.MethodHandles$Lookup.defineClass")
     public static Class<?> define(MethodHandles.Lookup lookup, byte[] bytes) throws Throwable {
-        return once(lookup.lookupClass().getClassLoader(), bytes.clone(), () -> lookup.defineClass(bytes));
+        return once(lookup.lookupClass().getClassLoader(), bytes.clone(), lookup::defineClass);
     }
 
     /**
@@ -55,7 +56,8 @@ public final class GeneratedClasses {
         LoadingCalls.watch(loader);
         Object result = SimulatedJvm.outside(() -> {
             try {
-                return knownOrNew(classesOf(loader), ByteBuffer.wrap(bytes), definer);
+                return knownOrNew(classesOf(loader), ByteBuffer.wrap(bytes),
+                        original -> definer.define(rewrite(loader, original)));
             } catch (ReflectiveOperationException e) {
                 return e instanceof InvocationTargetException ? e.getCause() : e;
             }
@@ -64,6 +66,15 @@ public final class GeneratedClasses {
             throw thrown;
         }
         return (Class<?>) result;
+    }
+
+    private static byte[] rewrite(ClassLoader loader, byte[] bytes) {
+        try {
+            return loader instanceof RewriterOwner owner ? owner.rewriter().rewriteGenerated(bytes) : bytes;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+            // The JVM reports the invalid class in its own way.
+            return bytes;
+        }
     }
 
     private static synchronized Map<ByteBuffer, Reference<Class<?>>> classesOf(ClassLoader loader) {
@@ -76,7 +87,7 @@ public final class GeneratedClasses {
         synchronized (classes) {
             if (!classes.containsKey(bytes)) {
                 // The loader keeps its classes, so the reference is not cleared while it is needed.
-                classes.put(bytes, new WeakReference<>((Class<?>) definer.define()));
+                classes.put(bytes, new WeakReference<>((Class<?>) definer.define(bytes.array())));
             }
             return classes.get(bytes).get();
         }

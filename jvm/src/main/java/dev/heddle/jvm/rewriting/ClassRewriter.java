@@ -1,5 +1,7 @@
 package dev.heddle.jvm.rewriting;
 
+import dev.heddle.harness.library.SpecialCase;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,6 +81,13 @@ public final class ClassRewriter implements Opcodes {
                 throw new IllegalArgumentException(e.getMessage(), e);
             }
         }
+    }
+
+    /** Returns the rewritten bytes of a class that a library has generated, such as a proxy of Spring. */
+    public byte[] rewriteGenerated(byte[] bytes) {
+        String name = Code.read(bytes, ClassReader.SKIP_CODE).name;
+        Scope scope = SpecialCase.STATICS_OF_ALL_PROCESSES.appliesTo(name) ? Scope.RUNTIME : Scope.LIBRARY;
+        return new ClassRewriter(handlers, classes.with(name, bytes, scope)).rewrite(bytes);
     }
 
     /** @param reduced the detail of the methods that were too large, by their names and descriptors */

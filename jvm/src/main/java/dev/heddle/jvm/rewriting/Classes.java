@@ -27,6 +27,12 @@ public final class Classes {
         this.scopes = scopes;
     }
 
+    /** Returns these classes and one more, which no class path has. */
+    Classes with(String name, byte[] added, Scope scope) {
+        return new Classes(other -> other.equals(name) ? added : bytes.apply(other),
+                other -> other.equals(name) ? scope : scopes.apply(other));
+    }
+
     Scope scope(String name) {
         return scopes.apply(name);
     }

@@ -5,6 +5,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.Classes;
+import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /** A class loader that rewrites the classes of one package as those of an application. */
-public final class RewritingLoader extends ClassLoader {
+public final class RewritingLoader extends ClassLoader implements RewriterOwner {
     private static final String PACKAGE = "dev/heddle/programs/";
 
     private final Map<String, byte[]> generated;
@@ -24,6 +25,11 @@ public final class RewritingLoader extends ClassLoader {
         this.generated = generated;
         Agent.install();
         rewriter = new ClassRewriter(Agent.HANDLERS, new Classes(this::bytes, this::scope));
+    }
+
+    @Override
+    public ClassRewriter rewriter() {
+        return rewriter;
     }
 
     private Scope scope(String name) {
