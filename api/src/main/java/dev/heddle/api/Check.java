@@ -7,9 +7,9 @@ import java.time.Duration;
  * unchecked exception that names it.
  *
  * <p>The system properties {@code heddle.seed} (a number, or {@code fresh}), {@code heddle.executions}, {@code
- * heddle.time}, {@code heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults} and {@code heddle.latency}, or
- * the environment variables {@code HEDDLE_SEED} and so on, replace the values given here, for example for a longer
- * search at night. {@code heddle.schedule} names a single schedule to replay.
+ * heddle.time}, {@code heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults}, {@code heddle.latency} and
+ * {@code heddle.beginsAt}, or the environment variables {@code HEDDLE_SEED} and so on, replace the values given here,
+ * for example for a longer search at night. {@code heddle.schedule} names a single schedule to replay.
  */
 public interface Check {
 
@@ -45,6 +45,12 @@ public interface Check {
      * 1ms..50ms}; empty for the default.
      */
     Check latency(String value);
+
+    /**
+     * Sets the time at which the clock begins, such as {@code 2028-02-29} or {@code 2028-02-29T23:59:30Z}; empty for
+     * the scenario's own.
+     */
+    Check beginsAt(String value);
 
     /** Sets the faults, which may be none; by default those that the scenario tolerates. */
     Check faults(Fault... values);

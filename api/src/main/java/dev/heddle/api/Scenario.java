@@ -8,6 +8,7 @@ import dev.heddle.api.internal.Situation;
 import dev.heddle.api.internal.StateProperty;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.invariants.FairEndMonitor;
@@ -265,15 +266,13 @@ public final class Scenario {
     }
 
     /**
-     * Sets the time that the wall clocks show when an execution begins; 2026-01-01T00:00:00Z by default.
+     * Sets the time that the wall clocks show when an execution begins; 2026-01-01T00:00:00Z by default. The option
+     * {@code --begins-at} replaces it.
      *
      * @throws IllegalArgumentException unless the time lies between the years 1970 and 2200
      */
     public Scenario beginsAt(Instant date) {
-        if (date.isBefore(Instant.EPOCH) || date.isAfter(Instant.parse("2200-01-01T00:00:00Z"))) {
-            throw new IllegalArgumentException("beginsAt must lie between the years 1970 and 2200, was " + date);
-        }
-        definition.date = date;
+        definition.date = new StartDate(date);
         return this;
     }
 

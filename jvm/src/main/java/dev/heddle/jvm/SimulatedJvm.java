@@ -5,6 +5,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.PrintedText;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.harness.world.Port;
@@ -27,9 +28,6 @@ import java.util.function.Supplier;
 
 /** The processes and threads of one world. Only one of their threads runs at any time. */
 public final class SimulatedJvm {
-    /** The time that wall clocks show when an execution begins, 2026-01-01, unless a scenario chooses another. */
-    private static final Instant DEFAULT_DATE = Instant.ofEpochSecond(1_767_225_600);
-
     final World world;
     final Port port;
     final ClassLoader loader;
@@ -75,7 +73,7 @@ public final class SimulatedJvm {
         accesses = new SharedAccesses(world.preemptions());
         background = new SimulatedProcess(this, null, statics);
         observed = background;
-        beginAt(DEFAULT_DATE);
+        beginAt(StartDate.DEFAULT);
         PrintedText.capture();
         port.log().source(SimulatedThread::currentOwner);
     }
@@ -127,9 +125,10 @@ public final class SimulatedJvm {
         return Memory.UNSAFE.allocateInstance(type);
     }
 
-    /** Sets the time that the wall clocks show when an execution begins. */
-    public void beginAt(Instant date) {
-        dateOffsetNanos = ChronoUnit.NANOS.between(Instant.EPOCH, date) - World.EPOCH_NANOS;
+    /** Sets the time that the wall clocks show when an execution begins, unless the world's options have one. */
+    public void beginAt(StartDate preferred) {
+        dateOffsetNanos =
+                ChronoUnit.NANOS.between(Instant.EPOCH, world.beginsAt(preferred).instant()) - World.EPOCH_NANOS;
     }
 
     /** Returns the loader of the class path under test. */

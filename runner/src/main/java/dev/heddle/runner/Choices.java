@@ -5,6 +5,7 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.Timing.Model;
 import dev.heddle.harness.strategy.Limits;
@@ -63,6 +64,15 @@ public final class Choices {
         }
         try {
             return new Timing(model, Latency.parse(latency));
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns the date at which the clocks begin, or null for an empty text, which leaves the date to the target. */
+    public static StartDate beginsAt(String text) {
+        try {
+            return text.isEmpty() ? null : StartDate.parse(text);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage(), e);
         }

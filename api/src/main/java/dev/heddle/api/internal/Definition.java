@@ -12,6 +12,7 @@ import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public final class Definition {
     public int maxCommands = Preferences.DEFAULT.commands();
     public Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
     /** The time at which executions begin, or null for the default. */
-    public Instant date;
+    public StartDate date = StartDate.DEFAULT;
 
     public Limits limits;
     public Predicate<States> ready;

@@ -99,6 +99,11 @@ class HeddleTestTest {
         void neverSpills() {}
     }
 
+    static class Later {
+        @HeddleTest(value = GlassScenario.class, bugs = "spills", beginsAt = "2028-02-29", corpus = "src/test/nowhere")
+        void neverSpills() {}
+    }
+
     static class Timeless {
         @HeddleTest(value = GlassScenario.class, time = "0s")
         void neverSpills() {}
@@ -207,6 +212,15 @@ class HeddleTestTest {
         assertTrue(Files.readString(found).contains("timing: simulated wan"));
         run(Distant.class, Map.of("heddle.latency", "lossy"));
         assertTrue(Files.readString(found).contains("timing: simulated lossy"));
+    }
+
+    @Test
+    void theDateIsThatOfTheAnnotationOrOfAProperty() throws IOException {
+        Path found = Path.of("target/heddle/" + Later.class.getName() + ".neverSpills/found.schedule");
+        assertHas(only(run(Later.class)), TestExecutionResult.Status.FAILED);
+        assertTrue(Files.readString(found).contains("begins-at: 2028-02-29T00:00:00Z"));
+        run(Later.class, Map.of("heddle.beginsAt", "2030-01-01T12:00:00+02:00"));
+        assertTrue(Files.readString(found).contains("begins-at: 2030-01-01T10:00:00Z"));
     }
 
     @Test

@@ -4,14 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes the header lines of a schedule. Each instance reads one file. */
 final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
-    private static final List<String> OPTIONAL =
-            List.of("bugs", "target-options", "timing", "invariants", "skip-invariants", "check-every", "violation");
+    private static final List<String> OPTIONAL = List.of(
+            "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants", "check-every",
+            "violation");
     private static final int MAX_NODES = 1000;
 
     private record Line(String raw, String value, int number) {}
@@ -37,6 +39,9 @@ final class HeaderFormat {
                             + (e.getValue().isEmpty() ? "" : "=" + word(e.getValue()))));
         }
         entry(out, "timing", header.timing().id());
+        if (header.timing().beginsAt() != null) {
+            entry(out, "begins-at", header.timing().beginsAt().id());
+        }
         if (!header.checks().invariants().isEmpty()) {
             words(out, "invariants", header.checks().invariants().stream().map(HeaderFormat::word));
         }
@@ -99,7 +104,8 @@ final class HeaderFormat {
                 number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
                 words("bugs").stream().map(Escapes::unescape).toList(),
                 options(),
-                timing(),
+                parsed("timing", Timing::parse, Timing.ASYNCHRONOUS)
+                        .withBeginsAt(parsed("begins-at", StartDate::parse, null)),
                 new Checks(
                         words("invariants").stream().map(Escapes::unescape).toList(),
                         words("skip-invariants").stream().map(Escapes::unescape).toList(),
@@ -131,11 +137,11 @@ final class HeaderFormat {
         return NetworkKind.values()[ids.indexOf(value("network"))];
     }
 
-    private Timing timing() throws ScheduleException {
+    private <T> T parsed(String key, Function<String, T> parser, T absent) throws ScheduleException {
         try {
-            return lines.containsKey("timing") ? Timing.parse(value("timing")) : Timing.ASYNCHRONOUS;
+            return lines.containsKey(key) ? parser.apply(value(key)) : absent;
         } catch (IllegalArgumentException e) {
-            throw new ScheduleException(file, lines.get("timing").number(), "timing: " + e.getMessage());
+            throw new ScheduleException(file, lines.get(key).number(), key + ": " + e.getMessage());
         }
     }
 

@@ -8,8 +8,9 @@ import java.util.Locale;
  * The model of time in an execution.
  *
  * @param latency the latencies between nodes; only simulated time uses them
+ * @param beginsAt the date that replaces the target's own, or null
  */
-public record Timing(Model model, Latency latency) {
+public record Timing(Model model, Latency latency, StartDate beginsAt) {
     /** The rule that decides when messages arrive and timers fire. */
     public enum Model {
         /** Messages may take any time, and timers may fire at any time. */
@@ -26,13 +27,18 @@ public record Timing(Model model, Latency latency) {
     public static final Timing ASYNCHRONOUS = new Timing(Model.ASYNCHRONOUS, Latency.DATACENTER);
     public static final Timing SIMULATED = new Timing(Model.SIMULATED, Latency.DATACENTER);
 
+    /** Creates a timing that leaves the date to the target. */
+    public Timing(Model model, Latency latency) {
+        this(model, latency, null);
+    }
+
     /** Returns the names of all models. */
     public static List<String> ids() {
         return Arrays.stream(Model.values()).map(Model::id).toList();
     }
 
     /**
-     * Parses the text of a schedule's header.
+     * Parses the text of a schedule's header {@code timing}.
      *
      * @throws IllegalArgumentException if there is no such model or latency
      */
@@ -47,11 +53,15 @@ public record Timing(Model model, Latency latency) {
                 Model.values()[index], space < 0 ? Latency.DATACENTER : Latency.parse(text.substring(space + 1)));
     }
 
+    public Timing withBeginsAt(StartDate date) {
+        return new Timing(model, latency, date);
+    }
+
     public boolean simulated() {
         return model == Model.SIMULATED;
     }
 
-    /** Returns the text in the header of a schedule. */
+    /** Returns the text of the header {@code timing} in a schedule. The date has a header of its own. */
     public String id() {
         return model.id() + (latency.equals(Latency.DATACENTER) ? "" : " " + latency.id());
     }

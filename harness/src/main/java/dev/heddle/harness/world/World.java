@@ -27,8 +27,10 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.thread.ExecutionThreads;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -229,6 +231,11 @@ public final class World {
     /** Returns the messages, timers and tasks that can have their turn inside their nodes, the oldest first. */
     public List<Pending> ready() {
         return pendingEvents.ready();
+    }
+
+    /** Returns the date at which the wall clocks begin: that of the options, or else the target's own. */
+    public StartDate beginsAt(StartDate preferred) {
+        return Objects.requireNonNullElse(options.timing().beginsAt(), preferred);
     }
 
     /** Returns true if messages and timers follow simulated time. */

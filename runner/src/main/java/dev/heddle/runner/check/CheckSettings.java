@@ -50,6 +50,7 @@ public final class CheckSettings implements Check {
     private String network = "fifo";
     private String timing = "";
     private String latency = "";
+    private String beginsAt = "";
     private List<String> faults = List.of();
     private List<String> bugs = List.of();
     private final TreeMap<String, String> options = new TreeMap<>();
@@ -118,6 +119,12 @@ public final class CheckSettings implements Check {
     @Override
     public CheckSettings latency(String value) {
         latency = value;
+        return this;
+    }
+
+    @Override
+    public CheckSettings beginsAt(String value) {
+        beginsAt = value;
         return this;
     }
 
@@ -205,6 +212,7 @@ public final class CheckSettings implements Check {
         property.apply("heddle.jobs").ifPresent(value -> jobs((int) number("heddle.jobs", value)));
         property.apply("heddle.faults").ifPresent(value -> faults = List.of(value.split(",")));
         property.apply("heddle.latency").ifPresent(this::latency);
+        property.apply("heddle.beginsAt").ifPresent(this::beginsAt);
         property.apply("heddle.schedule").ifPresent(this::schedule);
         return this;
     }
@@ -273,7 +281,8 @@ public final class CheckSettings implements Check {
                 .withTargetOptions(options)
                 .withChecks(new Checks(invariants, skipped, 1));
         ResolvedTarget resolved = open(source, header).withOptionsOfBugs();
-        return resolved.withTiming(Choices.timing(timing, latency, resolved.target()));
+        return resolved.withTiming(
+                Choices.timing(timing, latency, resolved.target()).withBeginsAt(Choices.beginsAt(beginsAt)));
     }
 
     /** Finds and configures the target of a schedule. */

@@ -72,6 +72,10 @@ final class ClassSearch {
         }
     }
 
+    private Order fixed(TestSelection tests) {
+        return Order.fixed(tests, options.beginsAt());
+    }
+
     private boolean isOver() {
         return retired.containsKey(TestProgress.FIXTURE) || !retired.isEmpty() && without(retired.keySet()).isEmpty();
     }
@@ -83,7 +87,7 @@ final class ClassSearch {
         boolean again = true;
         while (again && !stopped.getAsBoolean()) {
             TestSelection next = leftOut.isEmpty() ? selection : selection.with(without(leftOut));
-            Trial trial = executor.search(next, "", new NumberedExecution(options.seed(), number));
+            Trial trial = executor.search(fixed(next), "", new NumberedExecution(options.seed(), number));
             TestProgress progress = trial.progress();
             if (!progress.isComplete() && progress.planned().isEmpty() && !stopped.getAsBoolean() && learnNames()) {
                 continue;
@@ -115,7 +119,7 @@ final class ClassSearch {
         if (!selection.tests().isEmpty()) {
             return false;
         }
-        Order listing = new Order(selection.with(List.of(TestSelection.LIST)), 0, List.of());
+        Order listing = fixed(selection.with(List.of(TestSelection.LIST)));
         selection = selection.with(executor.replay(listing, "").progress().planned());
         return !selection.tests().isEmpty();
     }
@@ -128,7 +132,7 @@ final class ClassSearch {
                 : Math.min(ORDERS_AFTER_EXCESS, options.executions() - 1);
         for (int i = 1; i <= orders && tally.passing == null && !stopped.getAsBoolean(); i++) {
             NumberedExecution execution = new NumberedExecution(options.seed(), i);
-            executor.passesQuickly(selection.with(List.of(test)), test, execution)
+            executor.passesQuickly(fixed(selection.with(List.of(test))), test, execution)
                     .ifPresent(trial -> tally.add(test, trial, (int) execution.number()));
         }
     }

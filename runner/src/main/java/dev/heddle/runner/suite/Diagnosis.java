@@ -29,7 +29,8 @@ record Diagnosis(
         if (examples.passing == null && tally.executions < FEWEST_ORDERS && !tally.kept) {
             // The other tests of a large class would take most of the time.
             TestSelection alone = selection.with(List.of(test));
-            boolean failsAlone = executor.replay(new Order(alone, 0, List.of()), test).failedAs(examples.failing, test);
+            boolean failsAlone = executor.replay(Order.fixed(alone, options.beginsAt()), test)
+                    .failedAs(examples.failing, test);
             examples = search(executor, test, failsAlone ? alone : selection, options.seed(), FEWEST_ORDERS, examples,
                     examples.failing);
         }
@@ -62,9 +63,10 @@ record Diagnosis(
     /** Runs orders until the test has both passed, and failed as in the original trial. */
     private static Examples search(TestExecutor executor, String test, TestSelection selection, long seed, int orders,
             Examples known, Trial original) {
+        Order fixed = Order.fixed(selection, original.order().beginsAt());
         Examples found = known;
         for (int i = 0; i < orders && !found.isComplete(); i++) {
-            Trial trial = executor.search(selection, test, new NumberedExecution(seed, i));
+            Trial trial = executor.search(fixed, test, new NumberedExecution(seed, i));
             found = new Examples(found.failing == null && trial.failedAs(original, test) ? trial : found.failing,
                     found.passing == null && trial.passed(test) ? trial : found.passing);
         }

@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.UsageException;
@@ -25,8 +26,8 @@ import java.util.function.UnaryOperator;
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
  *
- * <p>The properties {@code heddle.executions}, {@code heddle.seed} and {@code heddle.schedule}, or their environment
- * variables, have the meaning of the options of {@code heddle test}.
+ * <p>The properties {@code heddle.executions}, {@code heddle.seed}, {@code heddle.beginsAt} and {@code
+ * heddle.schedule}, or their environment variables, have the meaning of the options of {@code heddle test}.
  */
 public final class EmbeddedSuite {
     /**
@@ -113,8 +114,9 @@ public final class EmbeddedSuite {
         int orders = UsageException.requirePositive("heddle.executions", setting.apply("heddle.executions")
                 .map(text -> (int) PropertyNames.number("heddle.executions", text)).orElse(executions));
         Optional<Schedule> only = setting.apply("heddle.schedule").map(SuiteOptions::read);
+        StartDate beginsAt = Choices.beginsAt(setting.apply("heddle.beginsAt").orElse(""));
         BuildTool tool = BuildTool.present();
-        return new SuiteOptions(TestClasses.of(type), seed, only.isPresent() ? 0 : orders,
+        return new SuiteOptions(TestClasses.of(type), seed, beginsAt, only.isPresent() ? 0 : orders,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(Path.of(SuiteOptions.CORPUS))),
                 tool.output().resolve("heddle").resolve("test"), file -> tool.replay(type.getName(), "*", file));
     }

@@ -6,6 +6,7 @@ import dev.heddle.harness.fault.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.suite.TestSelection;
 import java.util.List;
@@ -18,10 +19,11 @@ import java.util.stream.Stream;
 /**
  * All that is needed to repeat one execution of some tests.
  *
+ * @param beginsAt the date at which the clock begins, or null for the default
  * @param seed the seed of the tests' own random numbers
  * @param deviations the differences from the {@linkplain Deviations fixed order}
  */
-record Order(TestSelection selection, long seed, List<Event> deviations) {
+record Order(TestSelection selection, StartDate beginsAt, long seed, List<Event> deviations) {
     /** The beginning of the name of a target that is a test. */
     static final String TARGET = "test:";
 
@@ -36,10 +38,15 @@ record Order(TestSelection selection, long seed, List<Event> deviations) {
         deviations = List.copyOf(deviations);
     }
 
+    /** Returns the fixed order of some tests. */
+    static Order fixed(TestSelection selection, StartDate beginsAt) {
+        return new Order(selection, beginsAt, 0, List.of());
+    }
+
     /** Returns the order that a schedule describes. */
     static Order of(Schedule schedule) {
         Header header = schedule.header();
-        return new Order(selection(subject(header), header.targetOptions()), header.seed(),
+        return new Order(selection(subject(header), header.targetOptions()), header.timing().beginsAt(), header.seed(),
                 schedule.events().stream().map(At::plain).filter(event -> !event.last()).toList());
     }
 
@@ -55,7 +62,15 @@ record Order(TestSelection selection, long seed, List<Event> deviations) {
     }
 
     Order with(List<Event> others) {
-        return new Order(selection, seed, others);
+        return new Order(selection, beginsAt, seed, others);
+    }
+
+    Order withSeed(long other) {
+        return new Order(selection, beginsAt, other, deviations);
+    }
+
+    Timing timing() {
+        return Timing.SIMULATED.withBeginsAt(beginsAt);
     }
 
     /** Returns the events of a schedule. */
@@ -70,6 +85,6 @@ record Order(TestSelection selection, long seed, List<Event> deviations) {
             options.put(WITH, selection.tests().isEmpty() ? WHOLE_CLASS : String.join("\n", selection.tests()));
         }
         Header header = Header.of(TARGET + selection.className() + "#" + test, 1, seed);
-        return new Schedule(header.withTiming(Timing.SIMULATED).withTargetOptions(options), events());
+        return new Schedule(header.withTiming(timing()).withTargetOptions(options), events());
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.Corpus;
@@ -12,13 +13,14 @@ import java.util.function.Function;
 /**
  * The settings of a run of existing tests.
  *
+ * @param beginsAt the date at which the clock begins, or null for the default. A kept schedule has its own.
  * @param executions the number of orders in which each class runs. The first is the fixed order; 0 only replays.
  * @param kept the schedules that are replayed first
  * @param out the folder for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  */
 public record SuiteOptions(
-        TestClasses classes, long seed, int executions, List<Schedule> kept, Path out,
+        TestClasses classes, long seed, StartDate beginsAt, int executions, List<Schedule> kept, Path out,
         Function<Path, String> replayCommand) {
     /** The default number of orders. */
     public static final int EXECUTIONS = 100;

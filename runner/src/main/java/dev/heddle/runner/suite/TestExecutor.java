@@ -44,8 +44,7 @@ import java.util.function.Supplier;
  * loads the classes again.
  */
 final class TestExecutor implements AutoCloseable {
-    private static final RunOptions OPTIONS =
-            RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED).withMaxDeliveries(Long.MAX_VALUE);
+    private static final RunOptions OPTIONS = RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(Long.MAX_VALUE);
 
     private static final String MORE_TIME =
             "end the loop; if the test only needs more time, start the JVM with -D" + Watchdog.PROPERTY + "=60s";
@@ -62,8 +61,12 @@ final class TestExecutor implements AutoCloseable {
     /** Returns true if no further execution may begin; see {@link #within}. */
     private BooleanSupplier tooLate = () -> false;
 
-    /** The coordinator of the last execution, which the next one reuses if it runs the same tests. */
-    private record Opened(TestSelection selection, String focus, TestProgram program, Coordinator coordinator) {}
+    /** The coordinator of the last execution, which the next one reuses if it runs the same tests at the same date. */
+    private record Opened(Order first, String focus, TestProgram program, Coordinator coordinator) {
+        boolean canRun(Order order) {
+            return first.selection().equals(order.selection()) && first.timing().equals(order.timing());
+        }
+    }
 
     /** @param stopped returns true if the run has to end early */
     TestExecutor(TestClasses classes, BooleanSupplier stopped) {
@@ -74,15 +77,16 @@ final class TestExecutor implements AutoCloseable {
     /**
      * Runs an execution of a search. Execution 0 has the fixed order, whatever the seed.
      *
+     * @param fixed the fixed order of the tests
      * @param focus the test after which the execution ends; empty to run all
      */
-    Trial search(TestSelection selection, String focus, NumberedExecution execution) {
+    Trial search(Order fixed, String focus, NumberedExecution execution) {
         if (execution.number() == 0) {
-            return replay(new Order(selection, 0, List.of()), focus);
+            return replay(fixed, focus);
         }
-        Order order = new Order(selection, NodeRandom.seedOfExecution(execution.seed(), execution.number()), List.of());
+        Order order = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
         long seed = execution.rng().nextLong();
-        TestProgram program = open(selection, focus).program;
+        TestProgram program = open(order, focus).program;
         return run(order, focus, StepListener.NONE, world -> world.deviations().search(
                 new RandomDeviations(world, seed, program.progress()::count)));
     }
@@ -91,10 +95,10 @@ final class TestExecutor implements AutoCloseable {
      * Runs an execution of a search with a third of the fixed order's limits. Returns the trial if the test has passed
      * within them, and so is clearly not just slow.
      */
-    Optional<Trial> passesQuickly(TestSelection selection, String test, NumberedExecution execution) {
+    Optional<Trial> passesQuickly(Order fixed, String test, NumberedExecution execution) {
         hurried = true;
         try {
-            return Optional.of(search(selection, "", execution))
+            return Optional.of(search(fixed, "", execution))
                     .filter(trial -> trial.passed(test) && trial.steps() < TestProgram.MAX_STEPS * HURRIED);
         } finally {
             hurried = false;
@@ -139,7 +143,7 @@ final class TestExecutor implements AutoCloseable {
         if (tooLate.getAsBoolean()) {
             throw new CancellationException();
         }
-        Opened own = open(order.selection(), focus);
+        Opened own = open(order, focus);
         TestProgram program = own.program;
         Coordinator coordinator = own.coordinator;
         History history = coordinator.world().history();
@@ -222,13 +226,14 @@ final class TestExecutor implements AutoCloseable {
         loader = null;
     }
 
-    private Opened open(TestSelection selection, String focus) {
-        if (opened == null || !opened.selection.equals(selection) || !opened.focus.equals(focus)) {
+    private Opened open(Order order, String focus) {
+        if (opened == null || !opened.canRun(order) || !opened.focus.equals(focus)) {
             closeCoordinator();
             load();
-            TestProgram program = loader.program(selection);
+            TestProgram program = loader.program(order.selection());
             Target target = loader.target(program, focus);
-            opened = new Opened(selection, focus, program, new Coordinator(target, target.invariants(), OPTIONS));
+            RunOptions options = OPTIONS.withTiming(order.timing());
+            opened = new Opened(order, focus, program, new Coordinator(target, target.invariants(), options));
         }
         return opened;
     }

@@ -50,7 +50,7 @@ class SuiteRunTest {
 
     /** Returns the verdicts of {@code heddle test}, which runs no rejected test on the plain runtime. */
     private Map<String, TestVerdict> test(String name, int executions, RunControl control) {
-        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true), 1,
+        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true), 1, null,
                 executions, List.of(), folder.resolve("out"), Path::toString);
         try (TestLog log = new TestLog(name, "running")) {
             return new SuiteRun(options, log, control).run(List.of(TestSelection.parse(PACKAGE + name)), 1, any -> {})

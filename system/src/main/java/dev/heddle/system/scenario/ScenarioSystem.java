@@ -30,9 +30,7 @@ public abstract class ScenarioSystem implements TargetSystem {
         defined = scenario.statics();
         commands = definition.commands();
         jvm = new SimulatedJvm(world, scenario.loader(), defined.restarted(world::seed, false));
-        if (definition.date != null) {
-            jvm.beginAt(definition.date);
-        }
+        jvm.beginAt(definition.date);
         services = new ServiceCalls(jvm);
     }
 

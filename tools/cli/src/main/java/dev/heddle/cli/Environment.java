@@ -82,7 +82,8 @@ record Environment(
         }
         return configuration.timingGiven()
                 ? resolved
-                : resolved.withTiming(resolved.target().preferences().timing());
+                : resolved
+                        .withTiming(resolved.target().preferences().timing().withBeginsAt(header.timing().beginsAt()));
     }
 
     Verifier verifier(ClassPathOption classPath, Output output) {

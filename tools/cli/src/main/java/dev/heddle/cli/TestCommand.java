@@ -1,11 +1,13 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
+import dev.heddle.cli.option.DateOption;
 import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.LoadingException;
@@ -60,6 +62,9 @@ final class TestCommand extends Subcommand {
     @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: 1).")
     private long seed = 1;
 
+    @Mixin
+    private DateOption beginsAt;
+
     @Option(names = "--schedule", paramLabel = "FILE", description = "Only replay and explain this saved order.")
     private String schedule;
 
@@ -88,6 +93,11 @@ final class TestCommand extends Subcommand {
             throw new UsageException("missing --classpath; name the folders and jars of the tests and their libraries");
         }
         UsageException.requirePositive("--executions", executions);
+        StartDate date = beginsAt.date();
+        if (date != null && schedule != null) {
+            throw new UsageException(
+                    "--begins-at has no effect on a schedule; remove the option, or edit the schedule");
+        }
         RunFiles.requireWritable(out.toString());
         TerminalListener listener = new TerminalListener(output(), status(), find -> {});
         List<Schedule> kept = schedule == null ? SuiteOptions.corpus(corpus) : List.of(SuiteOptions.read(schedule));
@@ -99,7 +109,7 @@ final class TestCommand extends Subcommand {
             return ExitCode.OK;
         }
         SuiteOptions options = new SuiteOptions(
-                TestClasses.on(paths), seed, schedule == null ? executions : 0, kept, out, this::replayCommand);
+                TestClasses.on(paths), seed, date, schedule == null ? executions : 0, kept, out, this::replayCommand);
         List<TestVerdict> verdicts = new SuiteRun(options, listener, environment().control())
                 .run(classes, jobs.count(), this::tell);
         if (!environment().control().stopRequested()) {

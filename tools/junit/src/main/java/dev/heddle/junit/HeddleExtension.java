@@ -42,7 +42,8 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
             check.faults(test.faults());
         }
         return check.seed(test.seed()).executions(test.executions()).time(test.time()).nodes(test.nodes())
-                .network(test.network()).timing(test.timing()).latency(test.latency()).bugs(test.bugs())
+                .network(test.network()).timing(test.timing()).latency(test.latency()).beginsAt(test.beginsAt())
+                .bugs(test.bugs())
                 .options(test.options()).invariants(test.invariants())
                 .skipInvariants(test.skipInvariants()).strategy(test.strategy())
                 .maxDeliveries(test.maxDeliveries()).minimizeTime(test.minimizeTime())

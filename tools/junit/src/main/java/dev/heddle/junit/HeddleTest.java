@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The method's body runs after each case that passed, and is usually empty. The system properties
  * {@code heddle.seed} (a number, or {@code fresh}), {@code heddle.executions}, {@code heddle.time}, {@code
- * heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults} and {@code heddle.latency} replace the annotation's
- * values, for example for a longer search at night.
+ * heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults}, {@code heddle.latency} and {@code heddle.beginsAt}
+ * replace the annotation's values, for example for a longer search at night.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -56,6 +56,9 @@ public @interface HeddleTest {
 
     /** The latencies in simulated time, such as {@code wan} or {@code 1ms..50ms}; empty for the default. */
     String latency() default "";
+
+    /** The time at which the clock begins, such as {@code 2028-02-29T23:59:30Z}; empty for the scenario's own. */
+    String beginsAt() default "";
 
     /** The faults; empty for those that the scenario tolerates. */
     Fault[] faults() default {};

@@ -67,6 +67,10 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.latency")
     private String latency;
 
+    /** The time at which the clock begins, such as <code>2028-02-29</code> or <code>2028-02-29T23:59:30Z</code>. */
+    @Parameter(property = "heddle.beginsAt")
+    private String beginsAt;
+
     /** The possible faults separated by commas, <code>none</code> or <code>all</code>. */
     @Parameter(property = "heddle.faults")
     private String faults;
@@ -144,7 +148,7 @@ final class FuzzMojo extends HeddleMojo {
                 .put("--minimize-time", minimizeTime)
                 .putAll("--bug", bugs).put("--nodes", nodes).put("--network", network).put("--timing", timing)
                 .put("--latency", latency).put("--faults", faults).put("--weights", weights).put("--commands", commands)
-                .put("--max-deliveries", maxDeliveries).put("--virtual-time", virtualTime)
+                .put("--max-deliveries", maxDeliveries).put("--virtual-time", virtualTime).put("--begins-at", beginsAt)
                 .putAll("--target-option", targetOptions)
                 .putAll("--invariant", invariants).putAll("--skip-invariant", skipInvariants)
                 .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs)

@@ -43,6 +43,10 @@ final class TestMojo extends HeddleMojo {
     @Parameter(property = "heddle.seed")
     private String seed;
 
+    /** The time at which the clock begins, such as <code>2028-02-29</code> or <code>2028-02-29T23:59:30Z</code>. */
+    @Parameter(property = "heddle.beginsAt")
+    private String beginsAt;
+
     /** The number of workers (default: all cores). */
     @Parameter(property = "heddle.jobs")
     private String jobs;
@@ -67,7 +71,8 @@ final class TestMojo extends HeddleMojo {
                 .add(test == null || modules().size() > 1 ? List.of("--if-any") : List.of())
                 .putAll("--exclude", test == null ? surefire.excludes() : List.of()).putAll("--scan", scanned)
                 .put("--executions", executions).put("--seed", seed).put("--jobs", jobs).put("--schedule", schedule)
-                .put("--corpus", corpus()).put("--reports", reports())
+                .put("--begins-at", schedule == null ? beginsAt : null).put("--corpus", corpus())
+                .put("--reports", reports())
                 .put("--out", (modules().size() > 1 ? base().resolve(out()) : out()).resolve("test"));
         List<String> flags = new ArrayList<>(surefire.flags());
         flags.add("-Dheddle.replay=mvn " + goal() + " -Dheddle.schedule=");

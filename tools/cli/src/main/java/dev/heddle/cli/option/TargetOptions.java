@@ -69,6 +69,9 @@ public final class TargetOptions {
                     + " (default: datacenter).")
     private String latency = "";
 
+    @Mixin
+    private DateOption beginsAt;
+
     @Option(
             names = "--target-option",
             paramLabel = "K[=V]",
@@ -142,7 +145,7 @@ public final class TargetOptions {
     }
 
     private Timing timing() {
-        return timingGiven() ? Choices.timing(timing, latency) : Timing.ASYNCHRONOUS;
+        return (timingGiven() ? Choices.timing(timing, latency) : Timing.ASYNCHRONOUS).withBeginsAt(beginsAt.date());
     }
 
     private SortedMap<String, String> targetOptions(String target) {

@@ -1,0 +1,43 @@
+package dev.heddle.harness.schedule;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+
+/** The time that the wall clocks show when an execution begins. */
+public record StartDate(Instant instant) {
+    /** The limit that keeps the clocks, which count nanoseconds since 1970 in a {@code long}, from overflowing. */
+    private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
+
+    /** The date of an execution for which neither its schedule nor its scenario has one. */
+    public static final StartDate DEFAULT = parse("2026-01-01");
+
+    /** @throws IllegalArgumentException unless the time lies between the years 1970 and 2200 */
+    public StartDate {
+        if (instant.isBefore(Instant.EPOCH) || instant.isAfter(LATEST)) {
+            throw new IllegalArgumentException("the clock must begin between the years 1970 and 2200, was " + instant);
+        }
+    }
+
+    /**
+     * Parses a time with its offset, or a day, which begins at midnight in UTC.
+     *
+     * @throws IllegalArgumentException if the text is neither, or is out of range
+     */
+    public static StartDate parse(String text) {
+        try {
+            return new StartDate(text.contains("T")
+                    ? Instant.parse(text)
+                    : LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC));
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    "invalid date '" + text + "'; write it like 2028-02-29 or 2028-02-29T23:59:30Z", e);
+        }
+    }
+
+    /** Returns the text in the header of a schedule. */
+    public String id() {
+        return instant.toString();
+    }
+}
