@@ -23,16 +23,21 @@ final class Frames {
 
     /** Returns the frames of the application, the innermost first. They are the same on every JDK. */
     static List<String> ofApplication(Thread thread) {
-        return Stream.of(thread.getStackTrace())
-                .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
-                        && !frame.getClassName().equals(SimulatedJvm.class.getName()))
-                .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null
-                        && !StaticFields.isAccessor(frame.getMethodName()))
+        return elementsOfApplication(thread)
                 .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
                         + frame.getMethodName().replace(StaticFields.INITIALIZE, "<clinit>")
                                 .replace(EnumConstants.CONSTRUCT, "<init>")
                         + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
                 .toList();
+    }
+
+    /** Returns the frames of {@link #ofApplication} as elements of a stack trace. */
+    static Stream<StackTraceElement> elementsOfApplication(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
+                        && !frame.getClassName().equals(SimulatedJvm.class.getName()))
+                .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null
+                        && !StaticFields.isAccessor(frame.getMethodName()));
     }
 
     /** Returns true if a thread is within {@link Thread#join}. */

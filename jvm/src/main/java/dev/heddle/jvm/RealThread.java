@@ -14,6 +14,8 @@ final class RealThread implements ExecutionThreads.Waiter {
     private static final Method START = method(Thread.class, "start0");
     /** Null if thread groups do not keep their threads, as from Java 19 on. */
     private static final Method START_FAILED = method(ThreadGroup.class, "threadStartFailed", Thread.class);
+    private static final Method TERMINATED = method(ThreadGroup.class, "threadTerminated", Thread.class);
+    private static final long GROUP = TERMINATED == null ? 0 : Memory.offset(Thread.class, "group");
 
     private final SimulatedThread simulated;
     private boolean borrowed;
@@ -130,6 +132,18 @@ final class RealThread implements ExecutionThreads.Waiter {
         } else {
             giveTurn.run();
             UNSAFE.unpark(thread);
+        }
+    }
+
+    /**
+     * Removes an ending thread from its group. The JDK would do that only while the next thread already runs. If a
+     * suspended thread holds the lock of the group, the JDK's own removal has to wait for that lock.
+     */
+    void leaveGroup() {
+        ThreadGroup group = TERMINATED == null ? null : thread().getThreadGroup();
+        if (group != null && simulated.process.jvm.locks.holder(group) == null) {
+            invoke(TERMINATED, group, thread());
+            UNSAFE.putReference(thread(), GROUP, null);
         }
     }
 

@@ -30,6 +30,9 @@ public final class SimulatedProcess {
     final SimulatedJvm jvm;
     /** The threads that the application has started. */
     final List<SimulatedThread> started = new ArrayList<>();
+    /** The number of {@link #started} threads that have not ended, now and at its highest. */
+    int liveThreads;
+    int peakThreads;
     private final List<Resource> resources = new ArrayList<>();
     StaticState statics;
     /** The environment variables, or null if they are those of Heddle's own process. */

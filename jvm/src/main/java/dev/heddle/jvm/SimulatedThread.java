@@ -145,6 +145,7 @@ public final class SimulatedThread {
         carrier.mounted = this;
         carrier.running = this;
         process.started.add(this);
+        process.peakThreads = Math.max(process.peakThreads, ++process.liveThreads);
         String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
         owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
         process.jvm.becomesConcurrent();
@@ -164,6 +165,7 @@ public final class SimulatedThread {
             process.jvm.world.threads().fail(error);
         }
         state = State.ENDED;
+        process.liveThreads--;
         if (process.isAlive() && !carrier.thread.isDaemon()) {
             process.onThreadEnd.run();
         }
@@ -171,6 +173,7 @@ public final class SimulatedThread {
         process.jvm.locks.ended(this);
         carrier.running = null;
         carrier.jvm = null;
+        real.leaveGroup();
         process.jvm.world.threads().leave();
     }
 

@@ -53,6 +53,8 @@ public final class ExecutionThreads {
     /** Threads that run no code of the application, ready to continue the loop. */
     private final Deque<Waiter> idle = new ArrayDeque<>();
     private final List<Thread> started = new ArrayList<>();
+    /** The group of the threads that continue the loop. They must not inherit a group of the application. */
+    private ThreadGroup group;
     private Consumer<Runnable> context;
     private BooleanSupplier step;
     private Runnable beforeEnd;
@@ -80,6 +82,7 @@ public final class ExecutionThreads {
         beforeEnd = abandonAll;
         context = around;
         running = Thread.currentThread();
+        group = running.getThreadGroup();
         atEndOfStep = null;
         thrown = null;
         suspensions = 0;
@@ -233,7 +236,7 @@ public final class ExecutionThreads {
     }
 
     private Waiter newThread() {
-        Thread thread = new Thread(null, () -> context.accept(this::runSteps), NAME, 0, false);
+        Thread thread = new Thread(group, () -> context.accept(this::runSteps), NAME, 0, false);
         thread.setDaemon(true);
         started.add(thread);
         return () -> thread;

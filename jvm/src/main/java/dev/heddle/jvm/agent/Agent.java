@@ -11,6 +11,7 @@ import dev.heddle.jvm.ReflectiveAccess;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.ThreadListCalls;
 import dev.heddle.jvm.WaitCalls;
 import dev.heddle.jvm.files.MappedMemory;
 import dev.heddle.jvm.files.NativeBytes;
@@ -56,10 +57,10 @@ public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class,
-            IndirectCalls.class,
-            InterfaceCalls.class, LoadingCalls.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class,
-            PoolCalls.class, RandomCalls.class, ReflectiveAccess.class, SettingCalls.class,
-            SocketCalls.class, StaticCalls.class, ThreadCalls.class, WaitCalls.class)).toList());
+            IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, MetricCalls.class,
+            NativeLibraries.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class,
+            ReflectiveAccess.class, SettingCalls.class, SocketCalls.class, StaticCalls.class,
+            ThreadCalls.class, ThreadListCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
 

@@ -7,7 +7,6 @@ import dev.heddle.jvm.SimulatedMachine;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.lang.management.MemoryUsage;
-import java.lang.management.ThreadInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -137,14 +136,12 @@ public final class MetricCalls {
 
     // ---- counts ----
 
-    @Intercept.Body({THREADS + "getThreadCount?", THREADS + "getPeakThreadCount?", THREADS + "getDaemonThreadCount?",
-        CLASSES + "getLoadedClassCount?"})
+    @Intercept.Body(CLASSES + "getLoadedClassCount?")
     public static int count() {
         return 1;
     }
 
-    @Intercept.Body({THREADS + "getTotalStartedThreadCount?", CLASSES + "getTotalLoadedClassCount?",
-        SYSTEM + "getOpenFileDescriptorCount?"})
+    @Intercept.Body({CLASSES + "getTotalLoadedClassCount?", SYSTEM + "getOpenFileDescriptorCount?"})
     public static long total() {
         return count();
     }
@@ -158,15 +155,5 @@ public final class MetricCalls {
     @Intercept.Body(SYSTEM + "getMaxFileDescriptorCount?")
     public static long maxOpenFiles() {
         return 1 << 20;
-    }
-
-    @Intercept.Body(THREADS + "getAllThreadIds?")
-    public static long[] threadIds() {
-        return new long[0];
-    }
-
-    @Intercept.Body(THREADS + "dumpAllThreads?")
-    public static Object threadDump() {
-        return new ThreadInfo[0];
     }
 }
