@@ -28,6 +28,7 @@ import dev.heddle.jvm.machine.CollectorCalls;
 import dev.heddle.jvm.machine.GeneratedClasses;
 import dev.heddle.jvm.machine.InterfaceCalls;
 import dev.heddle.jvm.machine.LoadingCalls;
+import dev.heddle.jvm.machine.LoggingCalls;
 import dev.heddle.jvm.machine.MetricCalls;
 import dev.heddle.jvm.machine.NativeLibraries;
 import dev.heddle.jvm.machine.OutsideCalls;
@@ -43,6 +44,7 @@ import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.logging.LogManager;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
 
@@ -57,10 +59,10 @@ public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class,
-            IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, MetricCalls.class,
-            NativeLibraries.class, OutsideCalls.class, PoolCalls.class, RandomCalls.class,
-            ReflectiveAccess.class, SettingCalls.class, SocketCalls.class, StaticCalls.class,
-            ThreadCalls.class, ThreadListCalls.class, WaitCalls.class)).toList());
+            IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
+            MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
+            RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class,
+            StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
 
@@ -82,6 +84,9 @@ public final class Agent {
                 Map.of("java.lang", heddle, "java.lang.invoke", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle,
                         "sun.nio.fs", heddle),
                 Set.of(), Map.of());
+        jvm.redefineModule(
+                LogManager.class.getModule(), Set.of(), Map.of(), Map.of("java.util.logging", heddle), Set.of(),
+                Map.of());
         hashLoadedClasses();
         shareWithMockito();
     }
@@ -119,6 +124,8 @@ public final class Agent {
         findFields();
         hashLoadedClasses();
         loadWhatClassLoadingCalls();
+        // The real manager adds a shutdown hook, which must not go to the process that happens to log first.
+        initialize(LogManager.class);
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
         BareHashes.readBy(IdentityHashes::existing);

@@ -6,12 +6,16 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TimeZone;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.management.MBeanServer;
 
 /** The settings of a JVM that an application can change. In a simulation, each process has its own. */
 public final class SettingCalls {
@@ -34,12 +38,23 @@ public final class SettingCalls {
         return type.cast(value);
     }
 
+    /**
+     * Returns the calling process's own copy of a mutable object of the JDK, and creates it on first use. Code outside
+     * of a simulation, and an initializer that all processes share, get the real object.
+     */
+    @SuppressWarnings("unchecked")
+    static <T> T own(String name, T real, Supplier<? extends T> factory) {
+        Carrier carrier = Carrier.current();
+        return carrier == null || carrier.runsSharedInitializer() ? real : (T) StaticCalls.state().value(name, factory);
+    }
+
     private static void set(String name, Object value) {
         StaticCalls.state().set(name, value);
     }
 
     /** Returns the value that the calling process has assigned to a field of the JDK, or else the real value. */
-    @Intercept.Field(assignedBy = "assign", value = {"java.net.Authenticator.theAuthenticator",
+    @Intercept.Field(assignedBy = "assign", value = {"java.io.ObjectInputFilter$Config.serialFilter",
+        "java.io.ObjectInputFilter$Config.serialFilterFactory", "java.net.Authenticator.theAuthenticator",
         "java.net.CookieHandler.cookieHandler", "java.net.ProxySelector.theProxySelector",
         "java.net.ResponseCache.theResponseCache", "java.net.URL.factory", "java.net.URLConnection.factory",
         "java.net.URLConnection.fileNameMap", "java.sql.DriverManager.logWriter", "java.sql.DriverManager.logStream",
@@ -58,6 +73,26 @@ public final class SettingCalls {
         }
         set(name, new Object[] {value});
         return real;
+    }
+
+    @Intercept.Read("java.io.ObjectInputFilter$Config.filterFactoryNoReplace")
+    public static Object isFilterFactoryFixed(Object real) {
+        return own("filter factory fixed", real, AtomicBoolean::new);
+    }
+
+    @Intercept.Read("java.net.HttpURLConnection.followRedirects")
+    public static boolean followsRedirects(boolean real) {
+        return get("redirects", Boolean.class, real);
+    }
+
+    @Intercept.Body("java.net.HttpURLConnection.setFollowRedirects")
+    public static void setFollowRedirects(boolean follows) {
+        set("redirects", follows);
+    }
+
+    @Intercept.Read("javax.management.MBeanServerFactory.mBeanServerList")
+    public static ArrayList<MBeanServer> beanServers(ArrayList<MBeanServer> real) {
+        return own("bean servers", real, ArrayList::new);
     }
 
     /** Returns the process's own cache of URL handlers if it has its own factory of them. */

@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -98,7 +99,14 @@ public final class StaticCalls {
         StaticState state = state();
         return state == null
                 ? ManagementFactory.getPlatformMBeanServer()
-                : (MBeanServer) state.value("beans", () -> SimulatedJvm.outside(StaticCalls::newBeanServer));
+                : (MBeanServer) state.value("beans", StaticCalls::addBeanServer);
+    }
+
+    /** Creates the platform's server, and lets {@link MBeanServerFactory#findMBeanServer} find it. */
+    private static MBeanServer addBeanServer() {
+        MBeanServer server = SimulatedJvm.outside(StaticCalls::newBeanServer);
+        SettingCalls.beanServers(new ArrayList<>()).add(server);
+        return server;
     }
 
     private static MBeanServer newBeanServer() {

@@ -69,6 +69,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     private final CallSites callSites;
     /** The classes that declare an intercepted method or field. */
     private final Set<String> owners = new HashSet<>();
+    /** The outermost classes of the intercepted fields. Their nested classes can access these fields too. */
+    private final Set<String> ownersOfFields = new HashSet<>();
     private final Set<String> callersOfNatives = new HashSet<>(CALLERS_OF_OTHER_NATIVES);
     private final NativeCalls nativeCalls;
     private volatile IllegalStateException failure;
@@ -84,7 +86,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             if (one.callers() == Intercept.Callers.JDK && one.kind() != Interception.Kind.CALL) {
                 owners.add(one.owner());
                 // A class may keep a static field in a nested class, which it initializes on first use.
-                owners.add(one.owner().replaceFirst("\\$.*", ""));
+                owners.add(outermost(one.owner()));
+                if (one.kind() == Interception.Kind.FIELD || one.kind() == Interception.Kind.READ) {
+                    ownersOfFields.add(outermost(one.owner()));
+                }
             }
         }
     }
@@ -219,7 +224,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     boolean isRewritten(ClassLoader loader, String name) {
         return (loader == null || loader == ClassLoader.getPlatformClassLoader())
-                && (owners.contains(name) || isCaller(name) || callsNatives(name));
+                && (owners.contains(name) || ownersOfFields.contains(outermost(name)) || isCaller(name)
+                        || callsNatives(name));
     }
 
     boolean callsNatives(String name) {
