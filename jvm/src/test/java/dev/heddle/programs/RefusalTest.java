@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -23,6 +24,8 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,22 @@ class RefusalTest {
         String what = "loaded native code";
         assertDenied(what, UnsatisfiedLinkError.class, () -> System.loadLibrary("absent"));
         assertDenied(what, UnsatisfiedLinkError.class, () -> System.load("/absent.so"));
+    }
+
+    /** Uses a small library of the JDK, because the build has no C compiler. */
+    @Test
+    void anAllowedLibraryIsLoadedFromASimulatedFile() throws IOException {
+        Path original = Path.of(System.getProperty("java.home"), "lib", System.mapLibraryName("jaas"));
+        assertEquals("loaded\nloaded", new Simulation(2, () -> {
+            System.setProperty("heddle.allowNative", "snappy, packer");
+            System.load(Files.copy(original, Path.of("/libpacker.so")).toString());
+            note("loaded");
+        }).story());
+        assertTrue(Files.readString(Path.of("/proc/self/maps")).contains("heddle-native-"));
+        assertDenied("loaded native code", UnsatisfiedLinkError.class, () -> {
+            System.setProperty("heddle.allowNative", "packer");
+            System.load(Files.copy(original, Path.of("/libother.so")).toString());
+        });
     }
 
     @Test
