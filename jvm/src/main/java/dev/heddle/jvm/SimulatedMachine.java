@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.files.SimulatedFileSystem;
@@ -53,7 +54,7 @@ public final class SimulatedMachine {
     /** Called when the node has crashed. */
     void crashed() {
         if (files != null && node.hasLostPower()) {
-            files.losePower(node.crashSeed());
+            files.losePower(node.crashSeed()).forEach(line -> jvm.port.log().addFrom(node.name(), LogLine.DISK, line));
         } else if (files != null) {
             files.unmapAll();
         }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,6 +40,11 @@ class PowerLossTest {
 
     /** Returns all that the next process may find in the folder, after the first one has run a program. */
     private static Set<String> leftBy(String crash, Program first) {
+        return stories(crash, first).stream().map(story -> story.replaceAll("n1 DISK .*\n", ""))
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> stories(String crash, Program first) {
         return new Simulation(() -> {
             if (SimulatedProcess.current().node().incarnation() == 1) {
                 force(Files.createDirectories(FILE.getParent()));
@@ -107,6 +113,40 @@ class PowerLossTest {
             replace.run();
             force(FILE.getParent());
         }));
+    }
+
+    @Test
+    void theLogNamesEachFileThatHasLostSomething() {
+        assertEquals(Set.of("[file=a]", "n1 DISK /data/file lost its creation\n[]",
+                "n1 DISK /data/file lost unforced writes (size 0 instead of 1)\n[file=]"),
+                stories(POWER_LOSS, () -> Files.writeString(FILE, "a")));
+        assertEquals(Set.of("[file=b]", "n1 DISK /data/file lost unforced writes\n[file=a]"),
+                stories(POWER_LOSS, () -> {
+                    force(Files.writeString(FILE, "a"));
+                    Files.writeString(FILE, "b", WRITE);
+                }));
+        assertEquals(Set.of("[]", "n1 DISK /data/file lost its deletion\n[file=a]"), stories(POWER_LOSS, () -> {
+            force(Files.writeString(FILE, "a"));
+            Files.delete(FILE);
+        }));
+    }
+
+    @Test
+    void theLogHasTheNameThatAFileHasAfterTheCrash() {
+        String writes = "unforced writes (size 0 instead of 1)";
+        assertEquals(Set.of("[file=a]", "n1 DISK /data/file lost " + writes + "\n[file=]",
+                "n1 DISK /data/next lost its renaming to /data/file\n[next=a]",
+                "n1 DISK /data/next lost its renaming to /data/file and " + writes + "\n[next=]"),
+                stories(POWER_LOSS, () -> {
+                    force(Files.createFile(FILE.resolveSibling("next")));
+                    Files.move(Files.writeString(FILE.resolveSibling("next"), "a"), FILE);
+                }));
+    }
+
+    @Test
+    void theLogLeavesOutTheWorkingDirectory() {
+        assertEquals(Set.of("", "n1 DISK file lost its creation"),
+                new Simulation(() -> Files.createFile(Path.of("file"))).with(POWER_LOSS).distinctStories(20));
     }
 
     @Test

@@ -15,6 +15,9 @@ public record LogLine(String source, String level, String text) {
     /** The level of a line with the simple name of an exception that the code of a test has caught. */
     public static final String CAUGHT = "CAUGHT";
 
+    /** The level of a line about a file that has lost changes in a loss of power. */
+    public static final String DISK = "DISK";
+
     /** The text between an {@link #ACTION} and its source line. */
     public static final String AT = " @ ";
 

@@ -24,9 +24,6 @@ public final class Directory extends Inode {
     /** The names for which the real folder no longer matters. */
     private final Set<String> known = new HashSet<>();
 
-    private Directory parent = this;
-    private String ownName = "";
-
     Directory(RealFiles real) {
         this.real = real;
     }
@@ -39,7 +36,7 @@ public final class Directory extends Inode {
     /** Returns the entry with a name, or null. */
     Inode get(String name) {
         if (name.equals(".") || name.equals("..")) {
-            return name.equals(".") ? this : parent;
+            return name.equals(".") || parent == null ? this : parent;
         } else if (origin != null && known.add(name)) {
             set(name, real.find(origin, name));
         }
@@ -55,10 +52,8 @@ public final class Directory extends Inode {
         }
         if (inode != null) {
             inode.links++;
-        }
-        if (inode instanceof Directory child) {
-            child.parent = this;
-            child.ownName = name;
+            inode.parent = this;
+            inode.ownName = name;
         }
     }
 
@@ -73,16 +68,11 @@ public final class Directory extends Inode {
 
     /** Returns true if this directory is {@code other}, or lies below it. */
     boolean isWithin(Inode other) {
-        return this == other || parent != this && parent.isWithin(other);
-    }
-
-    /** Returns the absolute path without symbolic links. */
-    String path() {
-        return parent == this ? "/" : parent.pathOf(ownName);
+        return this == other || parent != null && parent.isWithin(other);
     }
 
     String pathOf(String name) {
-        return parent == this ? "/" + name : path() + "/" + name;
+        return parent == null ? "/" + name : path() + "/" + name;
     }
 
     void tellWatchers(WatchEvent.Kind<Path> kind, String name) {

@@ -3,12 +3,14 @@ package dev.heddle.jvm.files;
 import dev.heddle.harness.random.Rng;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The bytes of a file, in two versions: as reads see them, and as the disk has them. Both consist of pages, and a
@@ -165,15 +167,19 @@ final class FileContent {
         smallestSize = size;
     }
 
-    /** Loses all, some or none of the changes since the last {@link #force}. */
-    void losePower(Rng rng) {
+    /** Loses all, some or none of the changes since the last {@link #force}. Returns true if reads see a difference. */
+    boolean losePower(Rng rng) {
         unmap();
+        long sizeBefore = size;
+        Map<Long, byte[]> before = new TreeMap<>(cached);
         switch (rng.nextInt(4)) {
             case 0, 1 -> loseAll();
             case 2 -> tear(rng);
             default -> {}
         }
         force();
+        return size != sizeBefore || Stream.concat(before.keySet().stream(), cached.keySet().stream())
+                .anyMatch(number -> !Arrays.equals(before.getOrDefault(number, ZEROS), page(number)));
     }
 
     private void loseAll() {

@@ -26,6 +26,10 @@ public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink,
     long number;
     int links;
 
+    /** The directory and the name under which the file was entered last. The root has no directory. */
+    Directory parent;
+    String ownName = "";
+
     /** Returns a number that no other file of the machine has. */
     public long number() {
         return number;
@@ -40,6 +44,11 @@ public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink,
     public Inode beforeChange() {
         changed = true;
         return this;
+    }
+
+    /** Returns the absolute path of the file's latest name, without symbolic links. */
+    String path() {
+        return parent == null ? "/" : parent.pathOf(ownName);
     }
 
     /** Returns the size in bytes. */

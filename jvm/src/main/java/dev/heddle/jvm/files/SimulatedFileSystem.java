@@ -245,8 +245,7 @@ public final class SimulatedFileSystem {
         if (inode instanceof Directory directory && to == null) {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");
         }
-        writeBack.namesChanged(concerned,
-                () -> places.forEach(place -> place.directory().set(place.name(), place.inode())));
+        writeBack.namesChanged(concerned, from, to);
         host.disk().done(DiskPoint.Operation.WRITE);
     }
 
@@ -302,9 +301,14 @@ public final class SimulatedFileSystem {
         mappedFiles.stream().filter(Objects::nonNull).forEach(file -> file.content().unmap());
     }
 
-    /** Loses some of the changes that were not forced. */
-    public void losePower(long draw) {
-        writeBack.losePower(draw);
+    /** Loses some of the changes that were not forced. Returns a line for each file that is affected. */
+    public List<String> losePower(long draw) {
+        return writeBack.losePower(draw);
+    }
+
+    /** Returns a path as traces show it: without the working directory, which differs between computers. */
+    static String shown(String path) {
+        return path.startsWith(WORKING_DIRECTORY + "/") ? path.substring(WORKING_DIRECTORY.length() + 1) : path;
     }
 
     /** Gives back the native memory. The file system must not be used any more. */

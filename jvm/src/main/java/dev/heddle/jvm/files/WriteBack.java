@@ -8,8 +8,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The changes of a file system that have not reached the disk. Changes of names reach it in their order, as in a
@@ -23,8 +26,26 @@ final class WriteBack {
      * A change of names.
      *
      * @param concerned the file and its directories; forcing any of them makes the change durable
+     * @param from the name that was removed, with its former file, or null
+     * @param to the name that was added, with its former file, or null
      */
-    private record NameChange(long nanos, List<Inode> concerned, Runnable undo) {}
+    private record NameChange(long nanos, List<Inode> concerned, Location from, Location to) {
+        /** Undoes the change, and records that under the paths of the file. */
+        void undo(Map<String, String> losses) {
+            for (Location place : Stream.of(from, to).filter(Objects::nonNull).toList()) {
+                place.directory().set(place.name(), place.inode());
+            }
+            if (from == null) {
+                losses.put(path(to), "its creation");
+            } else {
+                losses.put(path(from), to == null ? "its deletion" : "its renaming to " + path(to));
+            }
+        }
+
+        private static String path(Location place) {
+            return SimulatedFileSystem.shown(place.directory().pathOf(place.name()));
+        }
+    }
 
     private final LongSupplier clock;
     private final Deque<NameChange> journal = new ArrayDeque<>();
@@ -32,21 +53,25 @@ final class WriteBack {
     /** The files with unforced data by their numbers, the oldest change first. */
     private final Map<Long, DirtyFile> dirty = new LinkedHashMap<>();
 
-    private record DirtyFile(long sinceNanos, FileContent content) {}
+    private record DirtyFile(long sinceNanos, RegularFile file) {
+        FileContent content() {
+            return file.content();
+        }
+    }
 
     WriteBack(LongSupplier clock) {
         this.clock = clock;
     }
 
-    void namesChanged(List<Inode> concerned, Runnable undo) {
+    void namesChanged(List<Inode> concerned, Location from, Location to) {
         expire();
-        journal.add(new NameChange(clock.getAsLong(), concerned, undo));
+        journal.add(new NameChange(clock.getAsLong(), concerned, from, to));
     }
 
     /** Called before the bytes of a file change. */
     void beforeChange(RegularFile file) {
         expire();
-        dirty.computeIfAbsent(file.number, number -> new DirtyFile(clock.getAsLong(), file.content()));
+        dirty.computeIfAbsent(file.number, number -> new DirtyFile(clock.getAsLong(), file));
     }
 
     /** Makes the data of a file durable, and all changes of names up to the last one that concerns it. */
@@ -75,22 +100,33 @@ final class WriteBack {
             DirtyFile file = files.next();
             if (file.sinceNanos >= oldNanos) {
                 return;
-            } else if (!file.content.isMappedForWriting()) {
-                file.content.force();
+            } else if (!file.content().isMappedForWriting()) {
+                file.content().force();
                 files.remove();
             }
         }
     }
 
-    /** Loses some of the changes. */
-    void losePower(long seed) {
+    /** Loses some of the changes. Returns a line for each file that is affected, in the order of their paths. */
+    List<String> losePower(long seed) {
         expire();
+        Map<String, String> losses = new TreeMap<>();
         Rng rng = new Rng(seed);
         for (int lost = rng.chance(0.5) ? 0 : rng.nextInt(journal.size() + 1); lost > 0; lost--) {
-            journal.removeLast().undo.run();
+            journal.removeLast().undo(losses);
         }
         journal.clear();
-        dirty.forEach((number, file) -> file.content.losePower(new Rng(Mix64.mix(seed, number))));
+        dirty.values().forEach(one -> loseData(one.file, seed, losses));
         dirty.clear();
+        return losses.entrySet().stream().map(loss -> loss.getKey() + " lost " + loss.getValue()).toList();
+    }
+
+    private static void loseData(RegularFile file, long seed, Map<String, String> losses) {
+        long before = file.size();
+        if (file.content().losePower(new Rng(Mix64.mix(seed, file.number))) && file.links > 0) {
+            String size = file.size() == before ? "" : " (size " + file.size() + " instead of " + before + ")";
+            losses.merge(SimulatedFileSystem.shown(file.path()), "unforced writes" + size,
+                    (name, data) -> name + " and " + data);
+        }
     }
 }
