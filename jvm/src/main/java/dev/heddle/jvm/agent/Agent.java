@@ -41,6 +41,7 @@ import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.io.FileDescriptor;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
+import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -124,8 +125,9 @@ public final class Agent {
         findFields();
         hashLoadedClasses();
         loadWhatClassLoadingCalls();
-        // The real manager adds a shutdown hook, which must not go to the process that happens to log first.
-        initialize(LogManager.class);
+        // These initializers add a shutdown hook and read the security properties. Both belong to the real JVM, and not
+        // to the process that happens to use the class first.
+        initialize(LogManager.class, Security.class);
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
         BareHashes.readBy(IdentityHashes::existing);
