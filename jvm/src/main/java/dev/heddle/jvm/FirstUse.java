@@ -1,5 +1,7 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.fuzz.WallClock;
+
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -31,7 +33,7 @@ final class FirstUse {
     /** Waits until no other user is in such an initializer. Returns true if the user has got the right. */
     boolean begin(Object user) {
         while (!tryBegin(user)) {
-            if (System.nanoTime() - lastProgressNanos > PATIENCE_NANOS) {
+            if (WallClock.nanos() - lastProgressNanos > PATIENCE_NANOS) {
                 return false;
             }
             Thread.yield();
@@ -43,13 +45,13 @@ final class FirstUse {
         if (owner == null || owner == user) {
             owner = user;
             initializers++;
-            lastProgressNanos = System.nanoTime();
+            lastProgressNanos = WallClock.nanos();
         }
         return owner == user;
     }
 
     synchronized void end() {
         owner = --initializers == 0 ? null : owner;
-        lastProgressNanos = System.nanoTime();
+        lastProgressNanos = WallClock.nanos();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The record of an execution. It contains references only; texts are created when they are needed. */
 public final class History {
@@ -16,6 +17,7 @@ public final class History {
     private final Set<String> faultMoves = new LinkedHashSet<>();
     /** The number of messages, timers and tasks created before the current step. */
     private int createdBeforeStep;
+    private Consumer<Pending> watcher;
     private int size;
     private boolean forgets;
     private boolean persisted;
@@ -90,8 +92,16 @@ public final class History {
         return currentIsChosen;
     }
 
+    /** Reports each message, timer and task that is created from now on, even if it is not kept. */
+    public void watch(Consumer<Pending> listener) {
+        watcher = listener;
+    }
+
     void created(Pending pending) {
         size++;
+        if (watcher != null) {
+            watcher.accept(pending);
+        }
         if (!forgets) {
             created.add(pending);
         }

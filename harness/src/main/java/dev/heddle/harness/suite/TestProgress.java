@@ -3,6 +3,7 @@ package dev.heddle.harness.suite;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,10 @@ public final class TestProgress {
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final List<Caught> caught = new ArrayList<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
+    private final Set<String> concurrent = new HashSet<>();
+    /** The step in which the last test ended, and the last step that created work for another thread or an actor. */
+    private long lastEndStep;
+    private volatile long lastWorkStep = -1;
     private String running;
     private long firstStep;
     private volatile int count;
@@ -44,6 +49,7 @@ public final class TestProgress {
     public TestProgress(LongSupplier step) {
         this.step = step;
         firstStep = step.getAsLong();
+        lastEndStep = firstStep;
     }
 
     // ---- called by frameworks ----
@@ -83,6 +89,10 @@ public final class TestProgress {
         }
         results.merge(test, new TestResult(actual, reason, uncontrolled, firstStep, stepOf(reason)),
                 (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
+        if (lastWorkStep >= lastEndStep) {
+            concurrent.add(test);
+        }
+        lastEndStep = step.getAsLong();
         running = null;
         uncontrolled = null;
         hang = null;
@@ -102,6 +112,11 @@ public final class TestProgress {
     /** Reports that code has caught an exception. The first catch tells in which step a test has failed. */
     public synchronized void caught(Throwable thrown) {
         caught.add(new Caught(thrown, step.getAsLong()));
+    }
+
+    /** Reports a message, a task or a timer for anyone but the thread of the tests. */
+    public void createdWork() {
+        lastWorkStep = step.getAsLong();
     }
 
     /** Rejects the test that finishes next, or fails it if the behavior exceeds a limit. */
@@ -162,6 +177,16 @@ public final class TestProgress {
     /** Returns the results by the names of their tests, in the order in which the tests ran. */
     public synchronized Map<String, TestResult> results() {
         return new LinkedHashMap<>(results);
+    }
+
+    /** Returns true if anything ran beside the thread of the tests, during a test or a fixture. */
+    public boolean isConcurrent() {
+        return lastWorkStep >= 0;
+    }
+
+    /** Returns the tests during which, or during whose set-up, anything could run beside the thread of the tests. */
+    public synchronized Set<String> concurrentTests() {
+        return Set.copyOf(concurrent);
     }
 
     /** Returns the last call of a test that was {@linkplain #denied denied}, or null. */

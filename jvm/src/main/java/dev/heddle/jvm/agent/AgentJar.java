@@ -6,6 +6,10 @@ import java.nio.file.Path;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * The jar that starts the {@link Agent} in a child JVM. Without the jar, the JVM has to attach the agent later, which
@@ -19,10 +23,23 @@ public final class AgentJar {
      * on its class path, possibly as a folder.
      */
     public static String flag(Path file) throws IOException {
+        return flag(file, Agent.class, new Manifest());
+    }
+
+    /** Writes the jar of another agent of this module, for a JVM that does not have Heddle on its class path. */
+    public static String flag(Path file, Class<?> agent) throws IOException {
         Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
+                Stream.of(agent, ClassReader.class, ClassNode.class)
+                        .map(type -> type.getProtectionDomain().getCodeSource().getLocation().toString()).distinct()
+                        .collect(Collectors.joining(" ")));
+        return flag(file, agent, manifest);
+    }
+
+    private static String flag(Path file, Class<?> agent, Manifest manifest) throws IOException {
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        attributes.putValue("Premain-Class", Agent.class.getName());
+        attributes.putValue("Premain-Class", agent.getName());
         attributes.putValue("Can-Retransform-Classes", "true");
         new JarOutputStream(Files.newOutputStream(file), manifest).close();
         return "-javaagent:" + file.toAbsolutePath();

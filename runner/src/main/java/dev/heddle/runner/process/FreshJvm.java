@@ -120,8 +120,8 @@ public class FreshJvm {
     }
 
     /**
-     * Returns true if this JVM was started with {@code -jar}, and the child runs the same jar. The child must then start
-     * in the same way, because the start decides the identity hashes of some classes of the JDK.
+     * Returns true if this JVM was started with {@code -jar}, and the child runs the same jar. The child must then
+     * start in the same way, because the start decides the identity hashes of some classes of the JDK.
      */
     private boolean startsLikeThisJvm() {
         return classPath.equals(CLASS_PATH) && JAVA_COMMAND.startsWith(classPath);

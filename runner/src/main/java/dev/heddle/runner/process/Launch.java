@@ -13,6 +13,9 @@ public final class Launch {
     /** The prefix of the lines in standard error that tell what this process is doing. */
     public static final String PROGRESS = "progress: ";
 
+    /** The prefix of the lines of the result that a build tool shows before this process has ended. */
+    public static final String RESULT = "result: ";
+
     /** The property in which a build plugin passes the prefix of its replay command. */
     private static final String REPLAY = "heddle.replay";
 

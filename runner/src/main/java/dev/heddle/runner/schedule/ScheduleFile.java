@@ -48,6 +48,19 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
     }
 
     /**
+     * Parses a schedule that is a part of another file.
+     *
+     * @param place the words by which an error names the text
+     */
+    public static Schedule parse(String place, String text) {
+        try {
+            return ScheduleFormat.parse(text, place, Faults.VOCABULARY);
+        } catch (ScheduleException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
+    }
+
+    /**
      * Reads an argument that is a schedule or a target. Returns null if it is a target.
      *
      * @param targets the names of the bundled targets

@@ -1,165 +1,108 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
-
-import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.runner.suite.TestVerdict.Kind;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import dev.heddle.runner.UsageException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
-/** One run of a test class, which turns the results of its executions into verdicts. */
+/**
+ * The run of one test class. Several workers may run its orders at once, but it is judged only while none does. No
+ * class can keep another from running.
+ */
 final class ClassRun {
-    /** The real time for explaining one failure. It does not affect the test's outcome. */
-    private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    private final TestExecutor executor;
     private final TestSelection selection;
     private final FailureFiles files;
     private final BooleanSupplier stopped;
+    private final ClassSearch search;
+    private final ClassVerdicts verdicts;
+    private final PlainResults plain;
 
-    /** The tests that have failed in all orders, and can run on the plain runtime without a rejected test. */
-    private final Set<String> comparable = new LinkedHashSet<>();
-
-    private final Set<String> overLimit = new HashSet<>();
-    private boolean repeatable = true;
-    private double secondsPerTest;
-
-    /**
-     * The verdicts of a class.
-     *
-     * @param comparable the tests that failed in all orders, and did nothing that Heddle has refused
-     * @param overLimit the tests that failed because they exceeded a limit
-     * @param repeatable false if a failure has not occurred again in the same order
-     */
-    record Result(List<TestVerdict> verdicts, Set<String> comparable, Set<String> overLimit, boolean repeatable) {}
+    /** The reason why the class cannot be run, or null. */
+    private volatile Throwable broken;
+    /** The number of tests whose failures were settled when the class was last judged. */
+    private volatile long judgedFailures;
 
     /** @param stopped returns true if the run has to end early */
-    ClassRun(TestExecutor executor, TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
-        this.executor = executor;
+    ClassRun(TestSelection selection, FailureFiles files, PlainResults.Runs plainRuns, BooleanSupplier stopped) {
         this.selection = selection;
         this.files = files;
         this.stopped = stopped;
+        search = new ClassSearch(selection, files.options(), stopped);
+        verdicts = new ClassVerdicts(selection, files, stopped);
+        Map<TestSelection, Map<String, PlainRun.Result>> compared = new HashMap<>();
+        plain = new PlainResults(
+                (tests, reason, limit) -> compared.computeIfAbsent(tests, any -> plainRuns.run(tests, reason, limit)));
     }
 
-    Result run() {
-        long start = WallClock.nanos();
-        Map<String, TestTally> tallies = ClassSearch.run(executor, selection, files.options(), stopped);
-        TestTally ofFixture = Objects.requireNonNullElseGet(tallies.remove(TestProgress.FIXTURE), TestTally::new);
-        if (stopped.getAsBoolean()) {
-            tallies.values().removeIf(TestTally::isEmpty);
+    String className() {
+        return selection.className();
+    }
+
+    ClassSearch.Outlook outlook() {
+        return broken == null ? search.outlook() : search.outlook().ended();
+    }
+
+    /** Returns true if a failure should be explained before the class gets further orders. */
+    boolean hasNewFailure() {
+        return files.options().plan().isTimed() && outlook().settledFailures() > judgedFailures;
+    }
+
+    /** @throws UsageException if the class path is not usable, or a schedule that is replayed does not fit */
+    void runOrder(TestExecutor executor, int number) {
+        executor.load();
+        try {
+            search.run(executor, number);
+        } catch (RuntimeException | LinkageError | HookError e) {
+            giveUp(executor, e);
         }
-        secondsPerTest = (WallClock.nanos() - start) / 1e9 / Math.max(1, tallies.size());
-        TestVerdict fixture = verdict(TestProgress.FIXTURE, ofFixture);
-        boolean sound = fixture.message().isEmpty();
-        List<TestVerdict> verdicts = new ArrayList<>(sound ? List.of() : List.of(fixture));
-        tallies.forEach((test, tally) -> {
-            TestVerdict own = verdict(test, tally);
-            verdicts.add(sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
-        });
-        // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
-        comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
-        return new Result(verdicts, comparable, overLimit, repeatable);
     }
 
-    private TestVerdict afterFixture(TestVerdict fixture, TestVerdict own, TestTally tally) {
-        if (fixture.outcome() == Kind.REJECTED) {
-            return of(own.test(), Kind.REJECTED, tally, "needs a fixture that cannot be controlled", List.of());
+    /** Returns the verdicts of the orders so far, and saves their failures. A class that cannot be run has failed. */
+    List<TestVerdict> judge(TestExecutor executor) {
+        judgedFailures = outlook().settledFailures();
+        try {
+            return broken == null ? compared(executor) : List.of(notRun(selection, broken));
+        } catch (RuntimeException | LinkageError | HookError e) {
+            giveUp(executor, e);
+            return List.of(notRun(selection, broken));
         }
-        return own.outcome() == Kind.SKIPPED
-                ? of(own.test(), fixture.outcome(), tally, "did not run, because its fixture failed", List.of())
-                : own;
     }
 
-    private TestVerdict verdict(String test, TestTally tally) {
-        if (tally.failing != null) {
-            return failure(test, tally);
-        } else if (tally.rejection != null) {
-            return of(test, Kind.REJECTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
-                    List.of("fix: " + tally.rejection.remedy()));
+    private List<TestVerdict> compared(TestExecutor executor) {
+        ClassVerdicts.Result result = verdicts.of(search, executor);
+        if (!result.repeatable() && !stopped.getAsBoolean() && !files.options().plan().isTimed()) {
+            // Another class may have caused the failure, through the static state of a library.
+            executor.reload();
+            ClassSearch again = new ClassSearch(selection, files.options(), stopped);
+            for (int i = 0; i < search.outlook().orders(); i++) {
+                again.run(executor, i);
+            }
+            result = new ClassVerdicts(selection, files, stopped).of(again, executor);
         }
-        UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
-        return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
-                denial == null ? List.of() : List.of("refused: " + inWordsOfTest(denial)));
+        return stopped.getAsBoolean() ? result.verdicts() : plain.compared(result);
     }
 
-    private static String inWordsOfTest(UncontrolledBehavior behavior) {
-        return behavior.what().replaceFirst("^" + TestProgram.NODE + " ", "the test ");
-    }
-
-    private TestVerdict failure(String test, TestTally tally) {
-        Path found = files.saveSchedule(test, tally.failing);
-        Diagnosis none = new Diagnosis(null, null, tally.passing != null, List.of());
-        if (tally.failing.excess(test) != null) {
-            // Each replay would use up the limit again.
-            overLimit.add(test);
-            return failure(test, tally, none, found);
+    private void giveUp(TestExecutor executor, Throwable cause) {
+        broken = cause;
+        if (cause instanceof UsageException usage && files.options().plan().executions() == 0) {
+            throw usage;
         }
-        boolean repeats = stopped.getAsBoolean() || executor.replay(tally.failing.order(), test).failed(test);
-        if (stopped.getAsBoolean()) {
-            return failure(test, tally, none, found);
-        } else if (!repeats) {
-            repeatable = false;
-            List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
-            details.add(
-                    "fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
-            return of(test, Kind.FLAKY, tally, "failed once, but not when the same order was replayed", details);
-        }
-        Diagnosis diagnosis = executor
-                .within(EXPLAINING_NANOS, () -> Diagnosis.of(executor, test, tally, files.options()))
-                .orElseGet(() -> new Diagnosis(null, null, tally.passing != null,
-                        List.of("There was no time to minimize and explain this order.")));
-        return failure(test, tally, diagnosis,
-                diagnosis.failing() == null ? found : files.saveSchedule(test, diagnosis.failing().trial()));
+        executor.reload();
     }
 
-    /** @param schedule null if it could not be saved */
-    private TestVerdict failure(String test, TestTally tally, Diagnosis diagnosis, Path schedule) {
-        Trial failing = diagnosis.failing() == null ? tally.failing : diagnosis.failing().trial();
-        TestFailure failure = failing.failures().get(test);
-        boolean passes = tally.failures < tally.executions || diagnosis.passesSomehow();
-        boolean explained = passes && diagnosis.failing() != null && !diagnosis.lines().isEmpty();
-        List<String> details = new ArrayList<>(explained ? failure.lines() : failure.linesWithStack());
-        details.addAll(passes ? diagnosis.lines() : List.of());
-        Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
-        if (!passes && tally.rejection == null && tally.executions > 0) {
-            comparable.add(test);
-        }
-        String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
-        Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay);
-        boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
-        return new TestVerdict(selection.className(), test, flaky ? Kind.FLAKY : Kind.FAILED, executions(tally),
-                frequency(tally, passes), details, new TestVerdict.Saved(schedule, page, replay));
-    }
-
-    private static String frequency(TestTally tally, boolean passes) {
-        if (tally.failures == 0) {
-            return "fails in its saved schedule";
-        } else if (tally.failures < tally.executions) {
-            return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "order");
-        }
-        String orders = tally.executions == 1 ? "the fixed order" : "all " + Quantity.of(tally.executions, "order");
-        return "fails in " + orders + (passes ? ", but passes in others" : "");
-    }
-
-    private TestVerdict of(String test, Kind outcome, TestTally tally, String message, List<String> details) {
-        return new TestVerdict(selection.className(), test, outcome, executions(tally), message, details, null);
-    }
-
-    private TestVerdict.Executions executions(TestTally tally) {
-        return new TestVerdict.Executions(tally.executions, tally.failures, tally.firstFailed, secondsPerTest);
+    static TestVerdict notRun(TestSelection selection, Throwable cause) {
+        boolean unloadable = cause instanceof UsageException || cause instanceof LinkageError;
+        List<String> details = unloadable ? List.of() : Stream.concat(
+                Stream.of("this is a bug in Heddle; please report it with these lines:"),
+                new UncontrolledBehavior("", "", cause).stack().stream()).toList();
+        return new TestVerdict(selection.className(), TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
+                new TestVerdict.Executions(0, 0, null, 0),
+                "cannot be run: " + (cause instanceof UsageException ? cause.getMessage() : cause), details, null);
     }
 }

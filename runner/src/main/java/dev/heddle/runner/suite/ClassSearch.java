@@ -1,10 +1,12 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +25,12 @@ final class ClassSearch {
     /** The number of further orders for a test that has only exceeded a limit. Each may take seconds. */
     private static final int ORDERS_AFTER_EXCESS = 3;
 
-    private final TestExecutor executor;
+    /** The number of orders after which a test that has failed in all of them is not expected to pass. */
+    static final int FEWEST_ORDERS = 20;
+
+    /** The number of orders in a row that repeat earlier ones, after which a class with a time limit ends. */
+    private static final int MAX_REPETITIONS = 1_000;
+
     private final SuiteOptions options;
     private final BooleanSupplier stopped;
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
@@ -32,27 +39,130 @@ final class ClassSearch {
     private final Set<String> known = new LinkedHashSet<>();
     /** The tests that were rejected or have exceeded a limit, each with its trial. They do not run again. */
     private final Map<String, Trial> retired = new LinkedHashMap<>();
+    /** The tests that run only in the fixed order, because nothing runs beside them and time is limited. */
+    private final Set<String> sequential = new HashSet<>();
+    /** The retired tests that have had their chance to pass quickly. */
+    private final Set<String> retried = new HashSet<>();
+    /** The trials that have ended before one with a lower number. Results are counted in the order of the numbers. */
+    private final Map<Integer, Trial> uncounted = new HashMap<>();
+    private final Set<Long> fingerprints = new HashSet<>();
     private TestSelection selection;
+    private int orders;
+    private int repetitions;
+    private long spentNanos;
+    /** The executor of the thread that holds the lock. */
+    private TestExecutor executor;
 
-    private ClassSearch(TestExecutor executor, TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
+    private volatile Outlook outlook = new Outlook(0, 0, 0, 0, 0, 0, false);
+    /** The tests that the next order is expected to run. */
+    private volatile TestSelection upcoming;
+
+    /**
+     * The figures by which a class gets further orders.
+     *
+     * @param openTests the tests whose outcome more orders may change
+     * @param settledFailures the tests that are known to be flaky, or have failed in many orders
+     * @param over true if the class needs no further order
+     */
+    record Outlook(
+            int orders, int distinctOrders, int tests, long openTests, long failingTests, long settledFailures,
+            boolean over) {
+        Outlook ended() {
+            return new Outlook(orders, distinctOrders, tests, openTests, failingTests, settledFailures, true);
+        }
+    }
+
+    ClassSearch(TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
         this.stopped = stopped;
-        this.executor = executor;
         this.selection = selection;
         this.options = options;
     }
 
-    /** Returns the results by the names of the tests. A test that never ran has an empty tally. */
-    static Map<String, TestTally> run(
-            TestExecutor executor, TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
-        ClassSearch search = new ClassSearch(executor, selection, options, stopped);
-        options.kept().forEach(search::replayIfSelected);
-        for (int i = 0; i < options.executions() && !search.isOver() && !stopped.getAsBoolean(); i++) {
-            search.execute(i);
+    Outlook outlook() {
+        return outlook;
+    }
+
+    /** Runs an order. Order 0 includes the kept schedules, and must have ended before another begins. Thread-safe. */
+    void run(TestExecutor own, int number) {
+        long startNanos = WallClock.nanos();
+        Trial trial = number == 0 ? null : search(own, upcoming, number);
+        synchronized (this) {
+            executor = own;
+            uncounted.put(number, trial);
+            for (; uncounted.containsKey(orders); orders++) {
+                Trial early = uncounted.remove(orders);
+                if (orders == 0) {
+                    begin();
+                } else if (!isOver()) {
+                    execute(orders, early);
+                }
+            }
+            spentNanos += WallClock.nanos() - startNanos;
+            upcoming = selected(leftOut());
+            outlook = newOutlook();
         }
-        search.known.stream().filter(test -> !covers(search.tallies.keySet(), test)).forEach(search::tally);
-        search.retired.forEach(search::rejectOtherInvocations);
-        search.retired.keySet().forEach(search::lookForQuickPass);
-        return search.tallies;
+    }
+
+    private Trial search(TestExecutor own, TestSelection tests, int number) {
+        return own.search(fixed(tests), "", new NumberedExecution(options.plan().seed(), number));
+    }
+
+    private void begin() {
+        options.kept().forEach(this::replayIfSelected);
+        Trial first = options.plan().executions() == 0 ? null : execute(0, null);
+        if (first != null && options.plan().isTimed() && first.progress().isComplete()) {
+            findSequentialTests(first);
+        }
+    }
+
+    /** Leaves out the tests beside which nothing runs, unless the other tests need them to pass. */
+    private void findSequentialTests(Trial first) {
+        Set<String> concurrent = first.progress().concurrentTests();
+        known.stream().filter(test -> !covers(concurrent, test)).forEach(sequential::add);
+        if (sequential.size() == known.size()) {
+            // If only a fixture is concurrent, it needs some test to run with.
+            sequential.removeIf(test -> first.progress().isConcurrent());
+        } else if (!sequential.isEmpty() && !isOver()) {
+            Trial rest = executor.replay(fixed(selected(leftOut())), "");
+            if (concurrent.stream().anyMatch(test -> first.passed(test) && !rest.passed(test))) {
+                sequential.clear();
+            }
+        }
+    }
+
+    private Outlook newOutlook() {
+        long failing = tallies.values().stream().filter(tally -> tally.failing != null).count();
+        long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count();
+        TestSelection running = selected(leftOut());
+        long open = tallies.keySet().stream().filter(test -> !test.equals(TestProgress.FIXTURE))
+                .filter(test -> running.includes(test) && tallies.get(test).isOpen()).count();
+        boolean exhausted = options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
+        int tests = tallies.size() - (tallies.containsKey(TestProgress.FIXTURE) ? 1 : 0);
+        return new Outlook(orders, fingerprints.size(), tests, open, failing, settled, isOver() || exhausted);
+    }
+
+    /** Returns the results so far by the names of the tests. A test that never ran has an empty tally. */
+    synchronized Map<String, TestTally> tallies(TestExecutor own) {
+        executor = own;
+        known.stream().filter(test -> !covers(tallies.keySet(), test)).forEach(this::tally);
+        retired.forEach(this::rejectOtherInvocations);
+        retired.keySet().stream().filter(retried::add).forEach(this::lookForQuickPass);
+        return new LinkedHashMap<>(tallies);
+    }
+
+    /** Returns the real time that all workers have spent on the orders. */
+    synchronized double seconds() {
+        return spentNanos / 1e9;
+    }
+
+    private Set<String> leftOut() {
+        Set<String> tests = new HashSet<>(retired.keySet());
+        tests.addAll(sequential);
+        return tests;
+    }
+
+    private TestSelection selected(Set<String> leftOut) {
+        return leftOut.isEmpty() ? selection : selection.with(without(leftOut));
     }
 
     private void replayIfSelected(Schedule kept) {
@@ -64,7 +174,7 @@ final class ClassSearch {
                     tally(test).addKept(test, trial);
                 } else if (trial.tests().contains(TestProgress.FIXTURE)) {
                     tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
-                } else if (options.executions() == 0) {
+                } else if (options.plan().executions() == 0) {
                     throw new UsageException("the schedule is about the test '" + test + "', which "
                             + subject.className() + " does not have; correct its target");
                 }
@@ -73,21 +183,29 @@ final class ClassSearch {
     }
 
     private Order fixed(TestSelection tests) {
-        return Order.fixed(tests, options.beginsAt());
+        return Order.fixed(tests, options.plan().beginsAt());
     }
 
     private boolean isOver() {
-        return retired.containsKey(TestProgress.FIXTURE) || !retired.isEmpty() && without(retired.keySet()).isEmpty();
+        return retired.containsKey(TestProgress.FIXTURE) || !leftOut().isEmpty() && without(leftOut()).isEmpty();
     }
 
-    /** Runs the tests in one order. If a test is rejected or does not end, runs that order again without the test. */
-    private void execute(int number) {
+    /**
+     * Counts one order. If a test is rejected or does not end, runs that order again without the test.
+     *
+     * @param early the order as it has already run, possibly with other tests; or null
+     * @return the last trial, or null if the run was stopped
+     */
+    private Trial execute(int number, Trial early) {
         Set<String> counted = new HashSet<>();
-        Set<String> leftOut = new HashSet<>(retired.keySet());
+        Set<String> leftOut = leftOut();
+        Trial trial = null;
         boolean again = true;
         while (again && !stopped.getAsBoolean()) {
-            TestSelection next = leftOut.isEmpty() ? selection : selection.with(without(leftOut));
-            Trial trial = executor.search(fixed(next), "", new NumberedExecution(options.seed(), number));
+            TestSelection next = selected(leftOut);
+            trial = trial == null && early != null && early.order().selection().equals(next)
+                    ? early
+                    : search(executor, next, number);
             TestProgress progress = trial.progress();
             if (!progress.isComplete() && progress.planned().isEmpty() && !stopped.getAsBoolean() && learnNames()) {
                 continue;
@@ -102,6 +220,8 @@ final class ClassSearch {
                 tally(TestProgress.FIXTURE).add(TestProgress.FIXTURE, trial, number);
             }
         }
+        repetitions = trial == null || fingerprints.add(trial.fingerprint()) ? 0 : repetitions + 1;
+        return trial;
     }
 
     /** Returns the tests that have retired in a trial or, if there are none, the test that has ended it early. */
@@ -129,9 +249,9 @@ final class ClassSearch {
         TestTally tally = tally(test);
         int orders = tally.rejection != null || test.equals(TestProgress.FIXTURE)
                 ? 0
-                : Math.min(ORDERS_AFTER_EXCESS, options.executions() - 1);
+                : Math.min(ORDERS_AFTER_EXCESS, options.plan().executions() - 1);
         for (int i = 1; i <= orders && tally.passing == null && !stopped.getAsBoolean(); i++) {
-            NumberedExecution execution = new NumberedExecution(options.seed(), i);
+            NumberedExecution execution = new NumberedExecution(options.plan().seed(), i);
             executor.passesQuickly(fixed(selection.with(List.of(test))), test, execution)
                     .ifPresent(trial -> tally.add(test, trial, (int) execution.number()));
         }

@@ -19,24 +19,24 @@ import java.util.List;
  */
 record Diagnosis(
         TestExecutor.Recorded failing, TestExecutor.Recorded passing, boolean passesSomehow, List<String> lines) {
-    /** The number of orders that are tried before a test counts as failing in all. */
-    private static final int FEWEST_ORDERS = 20;
-
     /** Minimizes and explains the failure of a test. */
     static Diagnosis of(TestExecutor executor, String test, TestTally tally, SuiteOptions options) {
         Examples examples = new Examples(tally.failing, tally.passing);
         TestSelection selection = examples.failing.order().selection();
-        if (examples.passing == null && tally.executions < FEWEST_ORDERS && !tally.kept) {
+        if (examples.passing == null && tally.executions < ClassSearch.FEWEST_ORDERS && !tally.kept) {
             // The other tests of a large class would take most of the time.
             TestSelection alone = selection.with(List.of(test));
-            boolean failsAlone = executor.replay(Order.fixed(alone, options.beginsAt()), test)
+            boolean failsAlone = executor.replay(Order.fixed(alone, options.plan().beginsAt()), test)
                     .failedAs(examples.failing, test);
-            examples = search(executor, test, failsAlone ? alone : selection, options.seed(), FEWEST_ORDERS, examples,
-                    examples.failing);
+            examples = search(executor, test, failsAlone ? alone : selection, options.plan().seed(),
+                    ClassSearch.FEWEST_ORDERS, examples, examples.failing);
         }
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
-            Examples byItself = search(executor, test, selection.with(List.of(test)), options.seed(),
-                    Math.max(FEWEST_ORDERS, options.executions()), new Examples(null, null), examples.failing);
+            int orders = Math.max(ClassSearch.FEWEST_ORDERS, options.plan().isTimed()
+                    ? Math.max(OrderPlan.EXECUTIONS, tally.executions)
+                    : options.plan().executions());
+            Examples byItself = search(executor, test, selection.with(List.of(test)), options.plan().seed(),
+                    orders, new Examples(null, null), examples.failing);
             if (byItself.isComplete() && tally.executions == 1 && !byItself.failing.order().deviations().isEmpty()) {
                 // Only the fixed order was asked for, so the failure of another order would explain the wrong thing.
                 return unexplained(executor, test, examples);

@@ -1,10 +1,13 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.Durations;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.Choices;
+import dev.heddle.runner.RunControl;
+import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.PropertyNames;
@@ -13,28 +16,33 @@ import dev.heddle.runner.check.Verdict;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
  *
- * <p>The properties {@code heddle.executions}, {@code heddle.seed}, {@code heddle.beginsAt} and {@code
- * heddle.schedule}, or their environment variables, have the meaning of the options of {@code heddle test}.
+ * <p>The properties {@code heddle.executions}, {@code time}, {@code seed}, {@code beginsAt}, {@code jobs}, {@code share},
+ * {@code writeKnownFlaky} and {@code schedule}, or their environment variables, have the meaning of the options of
+ * {@code heddle test}.
  */
 public final class EmbeddedSuite {
     /**
-     * The idle judges, by the loaders of their tests. They are kept, because loading takes longer than most tests. They
-     * do not refer to their keys, so the entries go when a build tool has compiled the tests again.
+     * The idle executors, by the loaders of their tests. They are kept, because loading takes longer than most tests.
+     * They do not refer to their keys, so the entries go when a build tool has compiled the tests again.
      */
-    private static final Map<ClassLoader, Queue<ClassJudge>> IDLE = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<ClassLoader, Queue<TestExecutor>> IDLE = Collections.synchronizedMap(new WeakHashMap<>());
 
     private static final Cleaner CLEANER = Cleaner.create();
 
@@ -78,25 +86,69 @@ public final class EmbeddedSuite {
     /** Like {@link #judge}, but leaves the rejected tests as they are. */
     public static List<TestVerdict> simulate(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
-        SuiteOptions options = options(type, executions, settings);
-        Queue<ClassJudge> idle = IDLE.computeIfAbsent(type.getClassLoader(), EmbeddedSuite::closedWith);
-        PlainResults plain = plainly(options.classes());
-        ClassJudge judge = Objects.requireNonNullElseGet(
-                idle.poll(), () -> new ClassJudge(options.classes(), plain, TestLog::print, () -> false));
-        try (TestLog log = new TestLog(type.getSimpleName(), "replaying")) {
-            if (options.executions() > 0) {
-                log.begins("running in up to " + Quantity.of(options.executions(), "order"));
+        return simulate(Map.of(type, tests), executions, new Settings(settings), new SuiteRun.Verdicts() {});
+    }
+
+    /**
+     * Begins to judge all classes of a build in the background, so that they share the workers and the time.
+     *
+     * @param classes the names of the selected tests by their classes, in order; no names stand for all tests
+     * @return the future result of {@link #judge} for each class; empty for a class of another part of the run
+     */
+    public static Map<Class<?>, CompletableFuture<List<TestVerdict>>> judgeAll(
+            Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
+        Map<String, CompletableFuture<List<TestVerdict>>> simulated = new HashMap<>();
+        Map<Class<?>, CompletableFuture<List<TestVerdict>>> results = new LinkedHashMap<>();
+        classes.forEach((type, tests) -> results.put(type, simulated
+                .computeIfAbsent(type.getName(), name -> new CompletableFuture<>())
+                .thenApply(verdicts -> withRejectedTestsRun(type, tests, verdicts))));
+        Thread suite = new Thread(() -> {
+            try {
+                simulate(classes, OrderPlan.EXECUTIONS, new Settings(settings), new SuiteRun.Verdicts() {
+                    @Override
+                    public void ofClass(String className, List<TestVerdict> verdicts) {
+                        // The build must not end with the last class, because the known flaky tests are written later.
+                        if (simulated.values().stream().filter(future -> !future.isDone()).count() > 1) {
+                            simulated.get(className).complete(verdicts);
+                        }
+                    }
+                }).stream().collect(Collectors.groupingBy(TestVerdict::className))
+                        .forEach((name, verdicts) -> simulated.get(name).complete(verdicts));
+                simulated.values().forEach(future -> future.complete(List.of()));
+            } catch (RuntimeException | Error e) {
+                simulated.values().forEach(future -> future.completeExceptionally(e));
             }
-            return judge.judge(new TestSelection(type.getName(), tests), options);
-        } finally {
-            idle.add(judge);
+        }, "heddle-suite");
+        suite.start();
+        return results;
+    }
+
+    private static List<TestVerdict> simulate(
+            Map<Class<?>, List<String>> classes, int executions, Settings settings, SuiteRun.Verdicts receiver) {
+        if (classes.isEmpty()) {
+            return List.of();
+        }
+        Class<?> first = classes.keySet().iterator().next();
+        SuiteOptions options = options(first, executions, settings);
+        List<String> own = settings.get("share").map(Share::parse).orElse(Share.WHOLE)
+                .select(classes.keySet().stream().map(Class::getName).toList());
+        List<TestSelection> selected = classes.keySet().stream().filter(type -> own.contains(type.getName()))
+                .map(type -> new TestSelection(type.getName(), classes.get(type))).toList();
+        Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
+        try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {
+            List<TestVerdict> verdicts = new SuiteRun(options, log, RunControl.NONE, idle)
+                    .run(selected, settings.positive("jobs", Runtime.getRuntime().availableProcessors()), receiver);
+            if (options.known().growing()) {
+                log.note(options.known().update(verdicts));
+            }
+            return verdicts;
         }
     }
 
-    private static Queue<ClassJudge> closedWith(ClassLoader tests) {
-        Queue<ClassJudge> judges = new ConcurrentLinkedQueue<>();
-        CLEANER.register(tests, () -> judges.forEach(ClassJudge::close));
-        return judges;
+    private static Queue<TestExecutor> closedWith(ClassLoader tests) {
+        Queue<TestExecutor> executors = new ConcurrentLinkedQueue<>();
+        CLEANER.register(tests, () -> executors.forEach(TestExecutor::close));
+        return executors;
     }
 
     /** Returns the error with which a framework reports a flaky or failed test. */
@@ -106,18 +158,38 @@ public final class EmbeddedSuite {
         return error;
     }
 
-    private static SuiteOptions options(Class<?> type, int executions, UnaryOperator<String> settings) {
-        Function<String, Optional<String>> setting = name -> PropertyNames.setting(name, settings, System.getenv());
-        long seed = setting.apply("heddle.seed")
+    private static SuiteOptions options(Class<?> type, int executions, Settings settings) {
+        long seed = settings.get("seed")
                 .map(text -> text.equals("fresh") ? Choices.freshSeed() : PropertyNames.number("heddle.seed", text))
                 .orElse(1L);
-        int orders = UsageException.requirePositive("heddle.executions", setting.apply("heddle.executions")
-                .map(text -> (int) PropertyNames.number("heddle.executions", text)).orElse(executions));
-        Optional<Schedule> only = setting.apply("heddle.schedule").map(SuiteOptions::read);
-        StartDate beginsAt = Choices.beginsAt(setting.apply("heddle.beginsAt").orElse(""));
+        Optional<Schedule> only = settings.get("schedule").map(SuiteOptions::read);
+        long nanos = settings.get("time").map(text -> Durations.nanos(text).orElseThrow(
+                () -> new UsageException("invalid duration '" + text + "' for heddle.time; " + Durations.FORM)))
+                .orElse(OrderPlan.UNTIMED);
+        int orders = settings.positive("executions", nanos == OrderPlan.UNTIMED ? executions : Integer.MAX_VALUE);
+        OrderPlan plan = new OrderPlan(
+                seed, Choices.beginsAt(settings.get("beginsAt").orElse("")), only.isPresent() ? 0 : orders, nanos);
+        Path corpus = Path.of(SuiteOptions.CORPUS);
+        KnownFlaky known = only.isPresent() ? KnownFlaky.NONE
+                : KnownFlaky.read(corpus,
+                        settings.get("writeKnownFlaky").filter(on -> !on.equals("false")).isPresent());
         BuildTool tool = BuildTool.present();
-        return new SuiteOptions(TestClasses.of(type), seed, beginsAt, only.isPresent() ? 0 : orders,
-                only.map(List::of).orElseGet(() -> SuiteOptions.corpus(Path.of(SuiteOptions.CORPUS))),
-                tool.output().resolve("heddle").resolve("test"), file -> tool.replay(type.getName(), "*", file));
+        return new SuiteOptions(TestClasses.of(type), plan,
+                only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
+                tool.output().resolve("heddle").resolve("test"),
+                file -> tool.replay(file.getParent().getFileName().toString(), "*", file));
+    }
+
+    /** @param properties returns the value of a property, or null */
+    private record Settings(UnaryOperator<String> properties) {
+        /** @param name the name of a property without {@code heddle.} */
+        Optional<String> get(String name) {
+            return PropertyNames.setting("heddle." + name, properties, System.getenv());
+        }
+
+        int positive(String name, int usual) {
+            return UsageException.requirePositive("heddle." + name,
+                    get(name).map(text -> (int) PropertyNames.number("heddle." + name, text)).orElse(usual));
+        }
     }
 }

@@ -40,7 +40,7 @@ final class PlainResults {
      * Runs each test that fails in all orders on the plain runtime, and adds that result to its verdict. A test that
      * exceeds a limit only in Heddle is no livelock, and is rejected.
      */
-    List<TestVerdict> compared(ClassRun.Result run) {
+    List<TestVerdict> compared(ClassVerdicts.Result run) {
         Duration limit = Collections.max(List.of(
                 LEAST_LIMIT_OF_COMPARISON, Duration.ofNanos(Watchdog.Limit.ofManySteps("", "").nanos())));
         if (run.overLimit().contains(TestProgress.FIXTURE)) {
@@ -67,7 +67,7 @@ final class PlainResults {
     }
 
     /** Returns true if the thread that kept a plain run busy belongs to this test, and not to another one. */
-    private boolean isBusyAlone(TestVerdict verdict, ClassRun.Result run, Duration limit) {
+    private boolean isBusyAlone(TestVerdict verdict, ClassVerdicts.Result run, Duration limit) {
         TestSelection alone = new TestSelection(verdict.className(), List.of(verdict.test()));
         return run.comparable().size() == 1 || runs.run(alone, COMPARISON, limit).containsKey(PlainRun.BUSY);
     }
@@ -79,8 +79,7 @@ final class PlainResults {
                 .map(first -> runs.run(new TestSelection(first.className(), List.of(first.test())), COMPARISON, limit))
                 .anyMatch(results -> !results.isEmpty() && !results.containsKey(TestProgress.FIXTURE));
         return verdicts.stream()
-                .map(verdict -> ends && verdict.outcome() == Kind.FAILED && verdict.executions().failed() == 0
-                        || ends && isFixture(verdict) ? rejected(verdict) : verdict)
+                .map(verdict -> ends && (verdict.followsFixture() || isFixture(verdict)) ? rejected(verdict) : verdict)
                 .toList();
     }
 

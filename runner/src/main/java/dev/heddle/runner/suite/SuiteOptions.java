@@ -9,27 +9,23 @@ import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The settings of a run of existing tests.
  *
- * @param beginsAt the date at which the clock begins, or null for the default. A kept schedule has its own.
- * @param executions the number of orders in which each class runs. The first is the fixed order; 0 only replays.
- * @param kept the schedules that are replayed first
+ * @param kept the schedules that are replayed first. Those of the known flaky tests are added.
  * @param out the folder for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  */
 public record SuiteOptions(
-        TestClasses classes, long seed, StartDate beginsAt, int executions, List<Schedule> kept, Path out,
+        TestClasses classes, OrderPlan plan, List<Schedule> kept, KnownFlaky known, Path out,
         Function<Path, String> replayCommand) {
-    /** The default number of orders. */
-    public static final int EXECUTIONS = 100;
-
     /** The default folder of kept schedules. */
     public static final String CORPUS = "src/test/heddle";
 
     public SuiteOptions {
-        kept = List.copyOf(kept);
+        kept = Stream.concat(kept.stream(), known.schedules().stream()).toList();
     }
 
     /** Returns the schedules of tests in a folder, which need not exist. */

@@ -18,29 +18,70 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results of a whole suite: in one line, as an exit code, as a page, and in JUnit's XML. */
-public record SuiteReports(List<TestVerdict> verdicts, SuiteOptions options) {
+/**
+ * The results of a whole suite: in words, as an exit code, as a page, in Markdown, and in JUnit's XML.
+ *
+ * @param out the folder for the page and the Markdown
+ */
+public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     /** The file name of the summary page. */
     static final String SUMMARY = "index.html";
+
+    /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
+    private static final int MAX_EXPLAINED = 20;
 
     /** Returns the exit code of {@code heddle test}. */
     public int exit() {
         return count(Kind.FAILED) + count(Kind.FLAKY) > 0 ? ExitCode.VIOLATION
                 : count(Kind.REJECTED) > 0 ? ExitCode.REJECTED
-                        : count(Kind.PASSED) > 0 ? ExitCode.OK
+                        : count(Kind.PASSED) + count(Kind.KNOWN) + count(Kind.FIXED) > 0 ? ExitCode.OK
                                 : ExitCode.USAGE;
     }
 
     /** Returns a line such as {@code 214 tests, 100 orders each: 1 flaky, 213 passed}. */
     public String summary() {
-        String orders = switch (options.executions()) {
-            case 0 -> "in a saved order";
-            case 1 -> "in the fixed order";
-            default -> Quantity.of(options.executions(), "order") + " each";
-        };
         String counts = Stream.of(Kind.values()).filter(kind -> count(kind) > 0)
                 .map(kind -> Quantity.of(count(kind)) + " " + kind.id()).collect(Collectors.joining(", "));
-        return Quantity.of(verdicts.size(), "test") + ", " + orders + (counts.isEmpty() ? "" : ": " + counts);
+        return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts);
+    }
+
+    private String orders() {
+        List<Integer> counts = verdicts.stream()
+                .filter(verdict -> verdict.outcome() != Kind.SKIPPED && verdict.outcome() != Kind.REJECTED)
+                .map(verdict -> verdict.executions().count()).filter(count -> count > 0).sorted().toList();
+        if (counts.isEmpty()) {
+            return "";
+        }
+        int most = counts.get(counts.size() - 1);
+        if (most == 1) {
+            return ", in the fixed order";
+        } else if (counts.get(0) == most) {
+            return ", " + Quantity.of(most, "order") + " each";
+        }
+        List<Integer> several = counts.stream().filter(count -> count > 1).toList();
+        String range =
+                (several.get(0) == most ? "" : Quantity.of(several.get(0)) + " to ") + Quantity.of(most, "order");
+        return several.size() == counts.size() ? ", " + range + " each"
+                : ", " + Quantity.of(counts.size() - several.size()) + " in the fixed order and "
+                        + Quantity.of(several.size()) + " in " + range;
+    }
+
+    /** Writes the summary for a pull request, and returns its file. */
+    public Path writeMarkdown() throws IOException {
+        StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
+        List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
+                .sorted(Comparator.comparing(TestVerdict::outcome)).toList();
+        for (TestVerdict verdict : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
+            String details = verdict.news().stream().skip(1).filter(line -> !line.startsWith("  look at it: "))
+                    .map(line -> "  " + line + "\n").collect(Collectors.joining());
+            text.append("\n**").append(verdict.outcome().id()).append("**: `").append(verdict.name().replace('`', '\''))
+                    .append("` ").append(verdict.message().replace("<", "&lt;")).append("\n")
+                    .append(details.isEmpty() ? "" : "\n" + details);
+        }
+        if (told.size() > MAX_EXPLAINED) {
+            text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");
+        }
+        return RunDirectory.writeWhole(Files.createDirectories(out).resolve("summary.md"), text.toString());
     }
 
     private long count(Kind outcome) {
@@ -49,33 +90,36 @@ public record SuiteReports(List<TestVerdict> verdicts, SuiteOptions options) {
 
     /** Writes the page that ranks the failures by their frequency, and returns its file. */
     public Path writePage() throws IOException {
-        List<CampaignPage.Kind> failures = verdicts.stream().filter(TestVerdict::isFailure)
+        List<CampaignPage.Kind> failures = verdicts.stream()
+                .filter(verdict -> verdict.isFailure() || verdict.outcome() == Kind.KNOWN)
                 .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
                         verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
                 .map(this::card).toList();
         List<CampaignPage.Figure> figures = Stream.of(Kind.values())
+                .filter(kind -> count(kind) > 0 || kind.withoutKnowledge() == kind)
                 .map(kind -> new CampaignPage.Figure(Quantity.of(count(kind)), kind.id())).toList();
         List<String> rejected = verdicts.stream().filter(verdict -> verdict.outcome() == Kind.REJECTED)
                 .map(verdict -> verdict.name() + " " + verdict.message()).toList();
-        CampaignPage page = new CampaignPage("seed " + options.seed(), figures, failures,
+        CampaignPage page = new CampaignPage("existing tests", figures, failures,
                 rejected.isEmpty() ? List.of() : List.of(new Section.Lines("Rejected tests", rejected)));
-        return RunDirectory.writeWhole(Files.createDirectories(options.out()).resolve(SUMMARY), page.html(summary()));
+        return RunDirectory.writeWhole(Files.createDirectories(out).resolve(SUMMARY), page.html(summary()));
     }
 
     private CampaignPage.Kind card(TestVerdict verdict) {
-        return new CampaignPage.Kind(verdict.name() + " " + verdict.message(),
+        return new CampaignPage.Kind(verdict.headline(),
                 verdict.details().isEmpty() ? "" : verdict.details().get(0),
                 Objects.requireNonNullElse(verdict.executions().firstFailed(), 0),
                 verdict.files() == null ? null : link(verdict.files().page()), List.of());
     }
 
     private String link(Path file) {
-        return file == null || !file.startsWith(options.out())
+        return file == null
                 ? null
-                : options.out().relativize(file).toString().replace(File.separatorChar, '/');
+                : out.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize()).toString()
+                        .replace(File.separatorChar, '/');
     }
 
-    /** Writes the XML file of one class. A rejected test appears as skipped, with the reason. */
+    /** Writes the XML file of one class. A rejected or known flaky test appears as skipped, with the reason. */
     public static void writeXml(List<TestVerdict> ofClass, Path folder) throws IOException {
         if (!ofClass.isEmpty()) {
             new TestReport(ofClass.get(0).className(), ofClass.stream().map(SuiteReports::testCase).toList())
@@ -86,8 +130,8 @@ public record SuiteReports(List<TestVerdict> verdicts, SuiteOptions options) {
     private static TestReport.Case testCase(TestVerdict verdict) {
         Status status = switch (verdict.outcome()) {
             case FAILED, FLAKY -> Status.FAILED;
-            case PASSED -> Status.PASSED;
-            case REJECTED, SKIPPED -> Status.SKIPPED;
+            case PASSED, FIXED -> Status.PASSED;
+            case REJECTED, KNOWN, SKIPPED -> Status.SKIPPED;
         };
         return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
                 String.join("\n", verdict.explanation()));

@@ -4,21 +4,23 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
-import dev.heddle.runner.UsageException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs test classes on several workers. Each class runs on one worker, in the same orders on any. */
+/** Runs test classes on several workers. The orders of a class do not depend on the workers that run them. */
 public final class SuiteRun {
     private static final long POLL_MILLIS = 100;
 
@@ -28,80 +30,132 @@ public final class SuiteRun {
     private final SuiteOptions options;
     private final RunListener listener;
     private final RunControl control;
+    /** The idle executors, which later runs may use; null if each run has its own. */
+    private final Queue<TestExecutor> spare;
     private final PlainRun plain;
-    private final AtomicInteger next = new AtomicInteger();
+    private final BlockingQueue<Judged> judged = new LinkedBlockingQueue<>();
     private volatile long stopNanos;
 
+    /** The receiver of verdicts. It is called on the thread that runs the suite. */
+    public interface Verdicts {
+        /** Receives a verdict once, as soon as it is known. With a time limit, its counts may still grow. */
+        default void known(TestVerdict verdict) {}
+
+        /** Receives the final verdicts of a class. Without a time limit, the classes come in their order. */
+        default void ofClass(String className, List<TestVerdict> verdicts) {}
+    }
+
+    /** @param failure an exception that ends the whole run, or null */
+    private record Judged(ClassRun run, List<TestVerdict> verdicts, boolean last, Throwable failure) {}
+
     public SuiteRun(SuiteOptions options, RunListener listener, RunControl control) {
+        this(options, listener, control, null);
+    }
+
+    SuiteRun(SuiteOptions options, RunListener listener, RunControl control, Queue<TestExecutor> spare) {
         this.options = options;
         this.listener = listener;
         this.control = control;
+        this.spare = spare;
         plain = new PlainRun(options.classes(), listener::note);
     }
 
     /**
      * Returns the verdicts of all tests, or of those that have run if the run was stopped.
      *
-     * @param judged receives the verdicts of each class as soon as it and all classes before it have ended
      * @throws UsageException if the class path is not usable
      */
-    public List<TestVerdict> run(List<TestSelection> classes, int jobs, Consumer<List<TestVerdict>> judged) {
+    public List<TestVerdict> run(List<TestSelection> classes, int jobs, Verdicts receiver) {
         control.onStop(() -> {
             stopNanos = WallClock.nanos();
             plain.kill();
         });
-        List<CompletableFuture<List<TestVerdict>>> results =
-                classes.stream().map(any -> new CompletableFuture<List<TestVerdict>>()).toList();
+        FailureFiles files = new FailureFiles(options, listener::note);
+        List<ClassRun> runs = classes.stream()
+                .map(selection -> new ClassRun(selection, files, plain::run, control::stopRequested)).toList();
+        AtomicBoolean returned = new AtomicBoolean();
+        OrderQueue queue = new OrderQueue(
+                runs, options.plan(), () -> returned.get() || control.stopRequested(), WallClock::nanos);
         ExecutorService workers = Executors.newFixedThreadPool(jobs);
         try {
-            for (int i = 0; i < Math.min(jobs, classes.size()); i++) {
-                workers.execute(() -> work(classes, results));
+            for (int i = 0; i < jobs; i++) {
+                workers.execute(() -> work(queue));
             }
-            List<TestVerdict> all = new ArrayList<>();
-            for (int i = 0; i < classes.size(); i++) {
-                listener.begins("class " + (i + 1) + " of " + classes.size() + ": " + classes.get(i).className());
-                List<TestVerdict> verdicts = await(results.get(i));
-                judged.accept(verdicts);
-                all.addAll(verdicts);
-            }
-            return all;
+            return collect(runs, queue, receiver);
         } finally {
-            next.set(classes.size());
+            returned.set(true);
             workers.shutdown();
         }
     }
 
-    private void work(List<TestSelection> classes, List<CompletableFuture<List<TestVerdict>>> results) {
-        try (ClassJudge judge = new ClassJudge(
-                options.classes(), new PlainResults(plain::run), listener::note, control::stopRequested)) {
-            for (int i = next.getAndIncrement(); i < classes.size(); i = next.getAndIncrement()) {
-                try {
-                    results.get(i).complete(control.stopRequested() ? List.of() : judge.judge(classes.get(i), options));
-                } catch (RuntimeException | Error e) {
-                    results.get(i).completeExceptionally(e);
+    private void work(OrderQueue queue) {
+        TestExecutor executor = Objects.requireNonNullElseGet(
+                spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control::stopRequested));
+        OrderQueue.Work work = null;
+        try {
+            while ((work = queue.next(work)) != null) {
+                perform(work, executor);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (spare == null) {
+                executor.close();
+            } else {
+                spare.add(executor);
+            }
+        }
+    }
+
+    private void perform(OrderQueue.Work work, TestExecutor executor) {
+        try {
+            if (work instanceof OrderQueue.RunOrder order) {
+                order.run().runOrder(executor, order.number());
+            } else if (work instanceof OrderQueue.Judge judge) {
+                judged.add(new Judged(judge.run(), judge.run().judge(executor), judge.last(), null));
+            }
+        } catch (RuntimeException | Error e) {
+            judged.add(new Judged(work.run(), List.of(), true, e));
+        }
+    }
+
+    private List<TestVerdict> collect(List<ClassRun> runs, OrderQueue queue, Verdicts receiver) {
+        Map<ClassRun, Judged> latest = new HashMap<>();
+        List<ClassRun> untold = new ArrayList<>(runs);
+        Set<String> told = new HashSet<>();
+        while (!untold.isEmpty()) {
+            boolean givenUp = stopNanos != 0 && WallClock.nanos() - stopNanos > GRACE_NANOS && judged.isEmpty();
+            Judged next = poll();
+            if (next != null) {
+                latest.put(next.run(), next);
+            }
+            for (Iterator<ClassRun> each = untold.iterator(); each.hasNext();) {
+                ClassRun run = each.next();
+                Judged known = latest.getOrDefault(run, new Judged(run, List.of(), false, null));
+                boolean last = known.last() || givenUp;
+                known.verdicts().stream().filter(verdict -> last || verdict.isFailure())
+                        .filter(verdict -> told.add(verdict.outcome() + verdict.name())).forEach(receiver::known);
+                if (last) {
+                    receiver.ofClass(run.className(), known.verdicts());
+                    each.remove();
+                } else if (!options.plan().isTimed()) {
+                    break;
                 }
             }
+            listener.progress(SuiteProgress.of(runs, options.plan(), queue.nanosLeft()).line());
         }
+        return runs.stream().filter(latest::containsKey).flatMap(run -> latest.get(run).verdicts().stream()).toList();
     }
 
-    /** Returns the verdicts of a class, or none if the class has not ended soon after the run was stopped. */
-    private List<TestVerdict> await(Future<List<TestVerdict>> result) {
-        while (stopNanos == 0 || WallClock.nanos() - stopNanos < GRACE_NANOS || result.isDone()) {
-            Optional<List<TestVerdict>> verdicts = poll(result);
-            if (verdicts.isPresent()) {
-                return verdicts.get();
-            }
-        }
-        return List.of();
-    }
-
-    private static Optional<List<TestVerdict>> poll(Future<List<TestVerdict>> result) {
+    /** Returns the next result of a worker, or null if none comes soon. */
+    private Judged poll() {
         try {
-            return Optional.of(result.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
-        } catch (TimeoutException notYet) {
-            return Optional.empty();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            Judged next = judged.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            if (next != null && next.failure() != null) {
+                throw next.failure() instanceof RuntimeException known ? known
+                        : new IllegalStateException(next.failure());
+            }
+            return next;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the tests", e);

@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.FileErrors;
+
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestSelection;
@@ -67,6 +69,22 @@ public final class TestDiscovery {
             throw new UncheckedIOException(e);
         } finally {
             thread.setContextClassLoader(before);
+        }
+        return List.copyOf(found.values());
+    }
+
+    /**
+     * Returns the tests of a file that has {@code CLASS} or {@code CLASS#TEST} on each line, sorted by class.
+     *
+     * @throws UsageException if the file is unreadable
+     */
+    public static List<TestSelection> read(Path file) {
+        SortedMap<String, TestSelection> found = new TreeMap<>();
+        try {
+            Files.readAllLines(file).stream().map(TestSelection::parse)
+                    .forEach(one -> found.merge(one.className(), one, TestDiscovery::union));
+        } catch (IOException e) {
+            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         }
         return List.copyOf(found.values());
     }

@@ -1,6 +1,8 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -149,7 +152,11 @@ final class TestExecutor implements AutoCloseable {
         History history = coordinator.world().history();
         long stepsBefore = history.steps();
         ScheduleReplay replay = ScheduleReplay.lenient(order.events());
+        long[] sequence = {0};
         Strategy strategy = world -> {
+            if (history.current() instanceof Pending last && history.steps() > stepsBefore) {
+                sequence[0] = 31 * sequence[0] + Objects.hashCode(last.id());
+            }
             if (history.steps() == stepsBefore + 1) {
                 afterBoot.accept(world);
                 if (listener == StepListener.NONE) {
@@ -163,7 +170,8 @@ final class TestExecutor implements AutoCloseable {
         runWithinLimits(() -> coordinator.run(order.seed(), strategy, listener), own, order.seed());
         List<Event> chosen = coordinator.world().deviations().chosen();
         return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),
-                history.steps() - stepsBefore);
+                history.steps() - stepsBefore,
+                31 * sequence[0] + chosen.stream().filter(Preempt.class::isInstance).toList().hashCode());
     }
 
     private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {

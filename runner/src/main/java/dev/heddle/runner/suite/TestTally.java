@@ -51,6 +51,16 @@ final class TestTally {
         }
     }
 
+    /** Returns true if the test is flaky, or has failed in so many orders that it is not expected to pass. */
+    boolean isSettledFailure() {
+        return failing != null && (passing != null || executions >= ClassSearch.FEWEST_ORDERS);
+    }
+
+    /** Returns true if further orders may change the outcome. */
+    boolean isOpen() {
+        return executions > 0 && !isSettledFailure();
+    }
+
     /** Returns true if the test has no result at all. */
     boolean isEmpty() {
         return failing == null && passing == null && rejection == null && !skipped;

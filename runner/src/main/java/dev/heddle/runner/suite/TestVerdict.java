@@ -16,6 +16,10 @@ import java.util.stream.Stream;
 public record TestVerdict(
         String className, String test, Kind outcome, Executions executions, String message, List<String> details,
         Saved files) {
+    /** The messages of tests whose fixture has failed, or was rejected. */
+    static final String NOT_RUN = "did not run, because its fixture failed";
+    static final String NOT_CONTROLLED = "needs a fixture that cannot be controlled";
+
     /** The outcomes, the worst first. */
     public enum Kind {
         /** The test has failed in all orders that were tried, or could not be run. */
@@ -24,12 +28,21 @@ public record TestVerdict(
         FLAKY,
         /** The test needs something that Heddle cannot simulate. */
         REJECTED,
+        /** The test is flaky, and {@link KnownFlaky} lists it. */
+        KNOWN,
+        /** The test has passed, although {@link KnownFlaky} lists it with an order in which it used to fail. */
+        FIXED,
         PASSED,
         SKIPPED;
 
-        /** Returns the name in reports and in JSON. */
+        /** Returns the name in reports. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return this == KNOWN ? "known flaky" : name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Returns the outcome that the test would have if no flaky tests were known. */
+        public Kind withoutKnowledge() {
+            return this == KNOWN ? FLAKY : this == FIXED ? PASSED : this;
         }
     }
 
@@ -60,6 +73,22 @@ public record TestVerdict(
     /** Returns true if the test is flaky or has failed. */
     public boolean isFailure() {
         return outcome == Kind.FAILED || outcome == Kind.FLAKY;
+    }
+
+    /** Returns true if the test has passed in all its orders. */
+    public boolean hasPassed() {
+        return outcome.withoutKnowledge() == Kind.PASSED;
+    }
+
+    /** Returns true if the verdict only follows from that of the class's fixture. */
+    boolean followsFixture() {
+        return message.equals(NOT_RUN) || message.equals(NOT_CONTROLLED);
+    }
+
+    /** Returns the lines that a terminal shows: none for a test that has simply passed, one for a known flaky test. */
+    public List<String> news() {
+        return message.isEmpty() && details.isEmpty() || followsFixture() ? List.of()
+                : outcome == Kind.KNOWN ? List.of(headline()) : lines();
     }
 
     /** Returns the verdict in one line. */

@@ -13,8 +13,9 @@ import java.util.Optional;
  *
  * @param failures the failures by the names of their tests
  * @param steps the number of steps that the execution took
+ * @param fingerprint a hash of the sequence of the steps, and of the places of preemptions
  */
-record Trial(Order order, TestProgress progress, Map<String, TestFailure> failures, long steps) {
+record Trial(Order order, TestProgress progress, Map<String, TestFailure> failures, long steps, long fingerprint) {
     /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
         TestResult result = progress.result(test);

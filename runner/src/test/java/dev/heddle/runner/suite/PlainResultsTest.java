@@ -40,7 +40,7 @@ class PlainResultsTest {
     void onlyTheFailedTestsAreCompared() {
         List<TestVerdict> verdicts = List.of(verdict("a", Kind.REJECTED), verdict("b", Kind.FAILED));
         List<TestVerdict> compared = plainly(Map.of("b", Status.PASSED))
-                .compared(new ClassRun.Result(verdicts, Set.of("b"), Set.of(), true));
+                .compared(new ClassVerdicts.Result(verdicts, Set.of("b"), Set.of(), true));
         assertEquals(List.of(List.of("b")), runs);
         assertEquals(List.of("a rejected", "b failed"), outcomes(compared));
     }
@@ -52,7 +52,7 @@ class PlainResultsTest {
                 List.of(verdict("slow", Kind.FAILED), verdict("loops", Kind.FAILED), verdict("unknown", Kind.FAILED));
         assertEquals(List.of("slow rejected", "loops failed", "unknown failed"),
                 outcomes(plainly(Map.of("slow", Status.PASSED, "loops", Status.FAILED))
-                        .compared(new ClassRun.Result(verdicts, all, all, true))));
+                        .compared(new ClassVerdicts.Result(verdicts, all, all, true))));
     }
 
     @Test
@@ -63,7 +63,7 @@ class PlainResultsTest {
                 .concat(selection.tests().stream(), Stream.of(PlainRun.BUSY).filter(any -> selection.includes("leaks")))
                 .collect(Collectors.toMap(test -> test, test -> passed)));
 
-        assertEquals(List.of("leaks failed", "slow rejected"), outcomes(plain.compared(new ClassRun.Result(
+        assertEquals(List.of("leaks failed", "slow rejected"), outcomes(plain.compared(new ClassVerdicts.Result(
                 List.of(verdict("leaks", Kind.FAILED), verdict("slow", Kind.FAILED)), both, both, true))));
     }
 
@@ -87,7 +87,7 @@ class PlainResultsTest {
 
     @Test
     void anErrorOfHeddleFailsTheClass() {
-        TestVerdict verdict = ClassJudge.notRun(TestSelection.parse("C"), new IllegalStateException("broken"));
+        TestVerdict verdict = ClassRun.notRun(TestSelection.parse("C"), new IllegalStateException("broken"));
         assertEquals(Kind.FAILED, verdict.outcome());
         assertTrue(verdict.details().get(0).startsWith("this is a bug in Heddle"), verdict.details().get(0));
     }
@@ -103,8 +103,10 @@ class PlainResultsTest {
     @Test
     void aSlowFixtureIsRejectedIfItEndsPlainly() {
         List<TestVerdict> verdicts = List.of(
-                verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.FAILED), verdict("b", Kind.FAILED));
-        ClassRun.Result run = new ClassRun.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
+                verdict(TestProgress.FIXTURE, Kind.FAILED),
+                verdict("a", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.NOT_RUN, List.of()),
+                verdict("b", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.NOT_RUN, List.of()));
+        ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
 
         assertEquals(List.of("(fixture) rejected", "a rejected", "b rejected"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
@@ -125,7 +127,7 @@ class PlainResultsTest {
         TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0, 0);
         List<TestVerdict> verdicts = Stream.of(TestProgress.FIXTURE, "a")
                 .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
-        ClassRun.Result run = new ClassRun.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
+        ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
 
         assertEquals(List.of("(fixture) rejected", "a failed"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));

@@ -50,10 +50,12 @@ class SuiteRunTest {
 
     /** Returns the verdicts of {@code heddle test}, which runs no rejected test on the plain runtime. */
     private Map<String, TestVerdict> test(String name, int executions, RunControl control) {
-        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true), 1, null,
-                executions, List.of(), folder.resolve("out"), Path::toString);
+        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true),
+                new OrderPlan(1, null, executions, OrderPlan.UNTIMED), List.of(), KnownFlaky.NONE,
+                folder.resolve("out"), Path::toString);
         try (TestLog log = new TestLog(name, "running")) {
-            return new SuiteRun(options, log, control).run(List.of(TestSelection.parse(PACKAGE + name)), 1, any -> {})
+            return new SuiteRun(options, log, control)
+                    .run(List.of(TestSelection.parse(PACKAGE + name)), 1, new SuiteRun.Verdicts() {})
                     .stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
         }
     }

@@ -1,10 +1,13 @@
 package dev.heddle.system.testing;
 
+import dev.heddle.harness.delivery.Deviations;
+
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -59,6 +62,7 @@ final class TestSystem implements TargetSystem {
         this.focus = focus;
         this.world = world;
         world.deviations().enable();
+        world.history().watch(this::created);
         jvm = new SimulatedJvm(world, program.loader(), initial);
     }
 
@@ -88,6 +92,14 @@ final class TestSystem implements TargetSystem {
             progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, thrown);
         }
         end(true);
+    }
+
+    private void created(Pending pending) {
+        boolean waitOfTest = pending.receiver().name().equals(TestProgram.NODE)
+                && (pending instanceof Timer || pending.label().equals(Deviations.RESUME));
+        if (progress != null && !waitOfTest) {
+            progress.createdWork();
+        }
     }
 
     private void caught(Throwable thrown) {

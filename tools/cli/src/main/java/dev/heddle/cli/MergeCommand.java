@@ -3,11 +3,15 @@ package dev.heddle.cli;
 import dev.heddle.cli.distribution.PartFile;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.suite.SuiteReports;
+import dev.heddle.runner.suite.SuiteResults;
+import dev.heddle.runner.suite.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,9 +19,9 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code heddle merge}: combines the results of {@code fuzz --share}. Runs {@code fuzz} on the failing executions only,
- * which gives the result of a single-machine run.
+ * which gives the result of a single-machine run. For {@code test}, it sums up the verdicts of parts and modules.
  */
-@Command(name = "merge", description = "Combine the results of 'fuzz --share' into one report.")
+@Command(name = "merge", description = "Combine the results of 'fuzz --share' or 'test' into one report.")
 final class MergeCommand extends Subcommand {
     @Parameters(paramLabel = "FOLDER", arity = "1..*", description = "Folders with the results of all parts.")
     private List<Path> folders;
@@ -25,11 +29,18 @@ final class MergeCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the result's files (default: runs).")
     private String out = "runs";
 
+    @Option(names = "--partial", hidden = true,
+            description = "Accept missing parts, to sum up the modules of one part.")
+    private boolean partial;
+
     @Override
     public Integer call() {
-        List<Path> files = folders.stream().flatMap(folder -> files(folder).stream()).toList();
-        if (files.isEmpty()) {
-            throw new UsageException("there is no result of 'fuzz --share' in " + folders.get(0)
+        List<Path> files = files(PartFile::isName);
+        List<Path> ofTests = files(SuiteResults::isName);
+        if (files.isEmpty() && !ofTests.isEmpty()) {
+            return mergeTests(ofTests);
+        } else if (files.isEmpty()) {
+            throw new UsageException("there is no result of 'fuzz --share' or 'test' in " + folders.get(0)
                     + "; give the folders that were passed to --out");
         }
         List<String> arguments = new ArrayList<>(List.of("fuzz"));
@@ -39,9 +50,22 @@ final class MergeCommand extends Subcommand {
         return CommandTree.execute(environment(), output(), arguments.toArray(String[]::new));
     }
 
-    private static List<Path> files(Path folder) {
+    private int mergeTests(List<Path> files) {
+        List<TestVerdict> verdicts = SuiteResults.merge(files, !partial);
+        if (verdicts.isEmpty() && !partial) {
+            throw new UsageException("no part has run a test; give the folders that were passed to --out");
+        }
+        verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
+        return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, result -> result);
+    }
+
+    private List<Path> files(Predicate<Path> isResult) {
+        return folders.stream().flatMap(folder -> files(folder, isResult).stream()).distinct().toList();
+    }
+
+    private static List<Path> files(Path folder, Predicate<Path> isResult) {
         try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(PartFile::isName).sorted().toList();
+            return all.filter(isResult).sorted().toList();
         } catch (IOException e) {
             throw new UsageException("cannot read " + folder + ": " + FileErrors.words(e), e);
         }

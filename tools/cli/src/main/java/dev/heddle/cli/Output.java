@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Launch;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +77,14 @@ final class Output {
     void paragraph(List<String> lines) {
         line(lines.get(0));
         lines.stream().skip(1).forEach(this::detail);
+    }
+
+    /** Prints a paragraph. A build tool gets it at once, although the JSON will repeat it. */
+    void news(List<String> lines) {
+        paragraph(lines);
+        if (json() && Launch.isInBuild()) {
+            lines.forEach(line -> note(Launch.RESULT + line));
+        }
     }
 
     /** Prints the first line of a search. With {@code --json} it goes to standard error if it names a fresh seed. */

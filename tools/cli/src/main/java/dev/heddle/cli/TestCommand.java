@@ -2,6 +2,7 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.DateOption;
+import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
@@ -14,11 +15,15 @@ import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.RunFiles;
+import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.suite.KnownFlaky;
+import dev.heddle.runner.suite.OrderPlan;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.SuiteReports;
+import dev.heddle.runner.suite.SuiteResults;
 import dev.heddle.runner.suite.SuiteRun;
 import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestDiscovery;
@@ -56,8 +61,24 @@ final class TestCommand extends Subcommand {
     @Option(
             names = "--executions",
             paramLabel = "N",
-            description = "The number of orders for each test (default: 100). With 1, the order is always the same.")
-    private int executions = SuiteOptions.EXECUTIONS;
+            description = "The number of orders for each test (default: 100, or no limit with --time). With 1, the"
+                    + " order is always the same.")
+    private Integer executions;
+
+    @Option(
+            names = "--time",
+            paramLabel = "DUR",
+            description = "The time budget, such as 10m. Each test runs in the fixed order, and the rest of the time"
+                    + " goes to the tests in which something runs concurrently.")
+    private String time;
+
+    @Option(names = "--share", paramLabel = "K/N", description = "Run only the K-th of N parts of the classes;"
+            + " 'merge' combines the results.")
+    private String share;
+
+    @Option(names = "--write-known-flaky", description = "List the flaky tests in known-flaky.txt of the corpus, so"
+            + " that they no longer fail a run.")
+    private boolean writesKnownFlaky;
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: 1).")
     private long seed = 1;
@@ -83,8 +104,8 @@ final class TestCommand extends Subcommand {
     @Option(names = "--reports", paramLabel = "DIR", description = "The folder for JUnit XML (default: --out).")
     private Path reports;
 
-    @Option(names = "--if-any", hidden = true, description = "Succeed if there are no tests, as in a module.")
-    private boolean ifAny;
+    @Option(names = "--selected", hidden = true, description = "A file with the tests that a build tool has selected.")
+    private Path selected;
 
     @Override
     public Integer call() {
@@ -92,30 +113,54 @@ final class TestCommand extends Subcommand {
         if (paths.isEmpty()) {
             throw new UsageException("missing --classpath; name the folders and jars of the tests and their libraries");
         }
-        UsageException.requirePositive("--executions", executions);
-        StartDate date = beginsAt.date();
-        if (date != null && schedule != null) {
-            throw new UsageException(
-                    "--begins-at has no effect on a schedule; remove the option, or edit the schedule");
-        }
         RunFiles.requireWritable(out.toString());
-        TerminalListener listener = new TerminalListener(output(), status(), find -> {});
-        List<Schedule> kept = schedule == null ? SuiteOptions.corpus(corpus) : List.of(SuiteOptions.read(schedule));
-        List<TestSelection> classes = schedule == null
-                ? discover(paths)
-                : List.of(SuiteOptions.subject(kept.get(0)));
-        if (classes.isEmpty()) {
-            output().result(JsonParts.result(ExitCode.OK, "there are no tests").put("tests", List.of()));
-            return ExitCode.OK;
-        }
-        SuiteOptions options = new SuiteOptions(
-                TestClasses.on(paths), seed, date, schedule == null ? executions : 0, kept, out, this::replayCommand);
-        List<TestVerdict> verdicts = new SuiteRun(options, listener, environment().control())
-                .run(classes, jobs.count(), this::tell);
-        if (!environment().control().stopRequested()) {
+        Share part = share == null ? Share.WHOLE : Share.parse(share);
+        SuiteOptions options = options(paths);
+        List<TestSelection> all = schedule != null ? List.of(SuiteOptions.subject(options.kept().get(0)))
+                : selected != null ? TestDiscovery.read(selected) : discover(paths);
+        List<String> own = part.select(all.stream().map(TestSelection::className).toList());
+        List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
+        List<TestVerdict> verdicts = new SuiteRun(
+                options, new TerminalListener(output(), status(), find -> {}), environment().control())
+                .run(classes, jobs.count(), new Reporter());
+        status().clear();
+        boolean interrupted = environment().control().stopRequested();
+        if (!interrupted && selected == null) {
             requireAll(classes, verdicts);
         }
-        return conclude(new SuiteReports(verdicts, options));
+        if (writesKnownFlaky) {
+            output().news(List.of(options.known().update(verdicts)));
+        }
+        if (!interrupted && schedule == null) {
+            save(new SuiteResults(part, verdicts));
+        }
+        return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted,
+                result -> result.put("seed", seed));
+    }
+
+    private SuiteOptions options(List<Path> paths) {
+        if (schedule != null && (beginsAt.date() != null || share != null || writesKnownFlaky)) {
+            throw new UsageException(
+                    (share != null ? "--share" : writesKnownFlaky ? "--write-known-flaky" : "--begins-at")
+                            + " has no effect on a schedule; remove the option, or edit the schedule");
+        }
+        int orders = executions != null ? UsageException.requirePositive("--executions", executions)
+                : time == null ? OrderPlan.EXECUTIONS : Integer.MAX_VALUE;
+        OrderPlan plan =
+                new OrderPlan(seed, beginsAt.date(), schedule == null ? orders : 0,
+                        DurationOption.nanos("--time", time));
+        return new SuiteOptions(TestClasses.on(paths), plan,
+                schedule == null ? SuiteOptions.corpus(corpus) : List.of(SuiteOptions.read(schedule)),
+                schedule == null ? KnownFlaky.read(corpus, writesKnownFlaky) : KnownFlaky.NONE, out,
+                this::replayCommand);
+    }
+
+    private void save(SuiteResults results) {
+        try {
+            results.write(out);
+        } catch (IOException e) {
+            output().remark("cannot write the results for 'merge': " + FileErrors.words(e));
+        }
     }
 
     private List<TestSelection> discover(List<Path> paths) {
@@ -126,7 +171,7 @@ final class TestCommand extends Subcommand {
             throw new UsageException(e.getMessage().replace("class path", "--scan"), e);
         }
         List<TestSelection> found = new TestDiscovery(paths, scanned.isEmpty() ? paths : scanned).find(names, excluded);
-        if (found.isEmpty() && !ifAny) {
+        if (found.isEmpty()) {
             throw new UsageException("no tests were found" + (names.isEmpty() ? "" : " in " + String.join(", ", names))
                     + "; compile them, and put them on the class path with their framework");
         }
@@ -135,17 +180,26 @@ final class TestCommand extends Subcommand {
 
     private String replayCommand(Path file) {
         List<String> arguments = new ArrayList<>(List.of("test", "--schedule", file.toString()));
-        arguments.addAll(classPath.arguments());
+        arguments.addAll(classPath.shortArguments(out.resolve("classpath")));
         return Launch.replayCommand(file.toString(), arguments);
     }
 
-    private void tell(List<TestVerdict> ofClass) {
-        ofClass.stream().filter(verdict -> !verdict.message().isEmpty() || !verdict.details().isEmpty())
-                .forEach(verdict -> output().paragraph(verdict.lines()));
-        try {
-            SuiteReports.writeXml(ofClass, reports == null ? out : reports);
-        } catch (IOException e) {
-            output().remark("cannot write the XML of " + ofClass.get(0).className() + ": " + FileErrors.words(e));
+    /** Prints each verdict, and writes the XML of each class. */
+    private final class Reporter implements SuiteRun.Verdicts {
+        @Override
+        public void known(TestVerdict verdict) {
+            if (!verdict.news().isEmpty()) {
+                output().news(verdict.news());
+            }
+        }
+
+        @Override
+        public void ofClass(String className, List<TestVerdict> verdicts) {
+            try {
+                SuiteReports.writeXml(verdicts, reports == null ? out : reports);
+            } catch (IOException e) {
+                output().remark("cannot write the XML of " + className + ": " + FileErrors.words(e));
+            }
         }
     }
 
@@ -159,39 +213,5 @@ final class TestCommand extends Subcommand {
                         + "; run the class without #METHOD and with --json to see the names of its tests");
             }
         }
-    }
-
-    private int conclude(SuiteReports suite) {
-        int exit = environment().control().stopRequested() ? ExitCode.INTERRUPTED : suite.exit();
-        String summary = exit == ExitCode.INTERRUPTED
-                ? "interrupted; " + Quantity.of(suite.verdicts().size(), "test") + " ran, the last in fewer orders"
-                : suite.summary() + (exit == ExitCode.USAGE ? "; nothing was checked" : "");
-        output().line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
-        Path page = null;
-        try {
-            page = suite.writePage();
-            if (exit == ExitCode.VIOLATION) {
-                output().detail("all results: " + page);
-            }
-        } catch (IOException e) {
-            output().remark("cannot write the summary page: " + FileErrors.words(e));
-        }
-        output().result(JsonParts.result(exit, summary).put("seed", seed)
-                .put("seconds", Json.rounded(Launch.secondsSinceStart())).put("report", page)
-                .put("tests", suite.verdicts().stream().map(TestCommand::json).toList()));
-        return exit;
-    }
-
-    private static Json json(TestVerdict verdict) {
-        return new Json()
-                .put("name", verdict.name())
-                .put("outcome", verdict.outcome().id())
-                .put("executions", verdict.executions().count())
-                .put("failures", verdict.executions().failed())
-                .put("execution", verdict.executions().firstFailed())
-                .put("schedule", verdict.files() == null ? null : verdict.files().schedule())
-                .put("report", verdict.files() == null ? null : verdict.files().page())
-                .put("message", verdict.message())
-                .put("details", verdict.explanation());
     }
 }

@@ -112,16 +112,13 @@ public final class HeddleEngine implements TestEngine {
         EngineExecutionListener listener = request.getEngineExecutionListener();
         TestDescriptor root = request.getRootTestDescriptor();
         listener.executionStarted(root);
-        ExecutorService workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-        try {
-            Map<TestDescriptor, CompletableFuture<List<TestVerdict>>> results = new LinkedHashMap<>();
-            root.getChildren().forEach(child -> results.put(child, CompletableFuture.supplyAsync(
-                    () -> ((OfClass) child).judge(name -> request.getConfigurationParameters().get(name).orElse(null)),
-                    workers)));
-            results.forEach((type, verdicts) -> report(type, verdicts, listener));
-        } finally {
-            workers.shutdown();
-        }
+        Map<Class<?>, List<String>> selected = new LinkedHashMap<>();
+        List<OfClass> classes = root.getChildren().stream().map(OfClass.class::cast).toList();
+        classes.forEach(type -> type.selectedTests().ifPresent(tests -> selected.put(type.type, tests)));
+        Map<Class<?>, CompletableFuture<List<TestVerdict>>> results =
+                EmbeddedSuite.judgeAll(selected, name -> request.getConfigurationParameters().get(name).orElse(null));
+        classes.forEach(type -> report(
+                type, results.getOrDefault(type.type, CompletableFuture.completedFuture(List.of())), listener));
         listener.executionFinished(root, TestExecutionResult.successful());
     }
 
@@ -172,8 +169,9 @@ public final class HeddleEngine implements TestEngine {
     private static TestExecutionResult result(TestVerdict verdict) {
         return switch (verdict.outcome()) {
             case FAILED, FLAKY -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
-            case REJECTED, SKIPPED -> TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
-            case PASSED -> TestExecutionResult.successful();
+            case REJECTED, KNOWN, SKIPPED ->
+                TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
+            case PASSED, FIXED -> TestExecutionResult.successful();
         };
     }
 
@@ -204,12 +202,11 @@ public final class HeddleEngine implements TestEngine {
             }
         }
 
-        List<TestVerdict> judge(UnaryOperator<String> settings) {
+        /** Returns the names that the build's filters have left, none for all tests, or empty if no test is left. */
+        Optional<List<String>> selectedTests() {
             List<String> kept = getChildren().stream().map(TestDescriptor::getDisplayName).toList();
             boolean filtered = kept.size() < listed.size();
-            return filtered && kept.isEmpty()
-                    ? List.of()
-                    : EmbeddedSuite.judge(type, filtered ? kept : tests, SuiteOptions.EXECUTIONS, settings);
+            return filtered && kept.isEmpty() ? Optional.empty() : Optional.of(filtered ? kept : tests);
         }
 
         @Override

@@ -3,7 +3,11 @@ package dev.heddle.junit;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import sbt.testing.AnnotatedFingerprint;
@@ -63,12 +67,28 @@ public final class SbtTests implements Framework {
             implements Runner {
         @Override
         public Task[] tasks(TaskDef[] classes) {
-            return Stream.of(classes).map(type -> new OfClass(type, this)).toArray(Task[]::new);
+            List<String> tests = Stream.of(args).filter(argument -> !argument.startsWith("-")).toList();
+            Map<Class<?>, List<String>> selected = new LinkedHashMap<>();
+            Stream.of(classes).map(this::load).filter(EmbeddedSuite::hasTests)
+                    .forEach(type -> selected.put(type, tests));
+            Map<Class<?>, CompletableFuture<List<TestVerdict>>> results =
+                    EmbeddedSuite.judgeAll(selected, this::setting);
+            return Stream.of(classes).map(type -> new OfClass(
+                    type, this, results.getOrDefault(load(type), CompletableFuture.completedFuture(List.of()))))
+                    .toArray(Task[]::new);
+        }
+
+        private Class<?> load(TaskDef type) {
+            try {
+                return Class.forName(type.fullyQualifiedName(), false, loader);
+            } catch (ClassNotFoundException e) {
+                throw new IllegalStateException(e);
+            }
         }
 
         @Override
         public String done() {
-            if (classes.get() > 0 && checked.get() == 0) {
+            if (classes.get() > 0 && checked.get() == 0 && setting("heddle.share") == null) {
                 throw new IllegalStateException("no test was checked; select tests by their full names, and enable at"
                         + " least one");
             }
@@ -82,7 +102,7 @@ public final class SbtTests implements Framework {
         }
     }
 
-    private record OfClass(TaskDef taskDef, Run run) implements Task {
+    private record OfClass(TaskDef taskDef, Run run, CompletableFuture<List<TestVerdict>> result) implements Task {
         @Override
         public String[] tags() {
             return new String[0];
@@ -103,14 +123,10 @@ public final class SbtTests implements Framework {
         }
 
         private List<TestVerdict> verdicts() {
-            List<String> tests = Stream.of(run.args).filter(argument -> !argument.startsWith("-")).toList();
             try {
-                Class<?> type = Class.forName(taskDef.fullyQualifiedName(), false, run.loader);
-                return EmbeddedSuite.hasTests(type)
-                        ? EmbeddedSuite.judge(type, tests, SuiteOptions.EXECUTIONS, run::setting)
-                        : List.of();
-            } catch (ClassNotFoundException e) {
-                throw new IllegalStateException(e);
+                return result.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
             }
         }
     }
@@ -125,8 +141,8 @@ public final class SbtTests implements Framework {
         public Status status() {
             return switch (verdict.outcome()) {
                 case FAILED, FLAKY -> Status.Failure;
-                case REJECTED, SKIPPED -> Status.Skipped;
-                case PASSED -> Status.Success;
+                case REJECTED, KNOWN, SKIPPED -> Status.Skipped;
+                case PASSED, FIXED -> Status.Success;
             };
         }
 

@@ -1,5 +1,7 @@
 package dev.heddle.junit;
 
+import dev.heddle.runner.suite.OrderPlan;
+
 import dev.heddle.runner.suite.SuiteOptions;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -23,5 +25,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SimulatedExtension.class)
 public @interface Simulated {
     /** The number of orders. With 1, the order is always the same. */
-    int executions() default SuiteOptions.EXECUTIONS;
+    int executions() default OrderPlan.EXECUTIONS;
 }

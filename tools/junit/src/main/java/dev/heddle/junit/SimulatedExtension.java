@@ -3,6 +3,7 @@ package dev.heddle.junit;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.suite.OrderPlan;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
 import java.lang.reflect.Method;
@@ -66,7 +67,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
                 .orElseThrow(() -> new TestAbortedException("the schedule that is replayed belongs to another test"));
         if (worst.isFailure()) {
             throw EmbeddedSuite.failure(worst);
-        } else if (worst.outcome() != TestVerdict.Kind.PASSED) {
+        } else if (!worst.hasPassed()) {
             throw new TestAbortedException(String.join(System.lineSeparator(), worst.lines()));
         }
     }
@@ -76,7 +77,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         Optional<Simulated> ofMethod = AnnotationSupport.findAnnotation(context.getTestMethod(), Simulated.class);
         List<String> tests = ofMethod.isPresent() ? List.of(test) : List.of();
         int executions = ofMethod.or(() -> AnnotationSupport.findAnnotation(type, Simulated.class))
-                .map(Simulated::executions).orElse(SuiteOptions.EXECUTIONS);
+                .map(Simulated::executions).orElse(OrderPlan.EXECUTIONS);
         return once(new TestSelection(type.getName(), tests), context, () -> EmbeddedSuite.simulate(
                 type, tests, executions, name -> context.getConfigurationParameter(name).orElse(null)));
     }

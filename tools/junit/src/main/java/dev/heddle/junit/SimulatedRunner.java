@@ -1,6 +1,7 @@
 package dev.heddle.junit;
 
 import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.suite.OrderPlan;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
 import java.lang.reflect.Method;
@@ -55,12 +56,12 @@ public final class SimulatedRunner extends Runner implements Filterable {
     @Override
     public void run(RunNotifier notifier) {
         List<String> tests = filtered ? methods : List.of();
-        for (TestVerdict verdict : EmbeddedSuite.judge(type, tests, SuiteOptions.EXECUTIONS, System::getProperty)) {
+        for (TestVerdict verdict : EmbeddedSuite.judge(type, tests, OrderPlan.EXECUTIONS, System::getProperty)) {
             Description test = Description.createTestDescription(type, verdict.test());
             notifier.fireTestStarted(test);
             if (verdict.isFailure()) {
                 notifier.fireTestFailure(new Failure(test, EmbeddedSuite.failure(verdict)));
-            } else if (verdict.outcome() != TestVerdict.Kind.PASSED) {
+            } else if (!verdict.hasPassed()) {
                 notifier.fireTestAssumptionFailed(
                         new Failure(test, new AssumptionViolatedException(verdict.headline())));
             }

@@ -3,11 +3,13 @@ package dev.heddle.maven;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -15,10 +17,9 @@ import java.util.function.Consumer;
  *
  * @param classPath the class path of Heddle itself
  * @param flags the flags of the JVM
- * @param folder the working directory, to which printed paths are relative
  * @param log receives the lines of standard error
  */
-record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consumer<String> log) {
+record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer<String> log) {
     /**
      * The flags for a command of less than about 20 s, in which the optimizing compiler costs more than it gains.
      * Without that compiler, the JVM would reserve too little room for code.
@@ -39,6 +40,19 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
     private static final String OWN_MESSAGE = "heddle: ";
     /** The prefix of the lines that tell what a long run is doing. */
     private static final String PROGRESS = "progress: ";
+    /** The prefix of the lines of a result that are shown as soon as they are known. */
+    private static final String RESULT = "result: ";
+
+    /**
+     * The surroundings of a JVM.
+     *
+     * @param folder the working directory, to which printed paths are relative
+     */
+    record Host(Path javaHome, Path folder, Map<String, String> environment) {
+        static Host ofMaven(Path folder) {
+            return new Host(Path.of(System.getProperty("java.home")), folder, System.getenv());
+        }
+    }
 
     /** Runs a command that uses the terminal of this JVM. Returns its exit code. */
     int show(List<String> arguments) throws IOException {
@@ -86,7 +100,9 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
         List<String> others = new ArrayList<>();
         while (lines.hasNext()) {
             String line = lines.next();
-            if (line.startsWith(PROGRESS) || others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
+            if (line.startsWith(RESULT)) {
+                log.accept(line.substring(RESULT.length()));
+            } else if (line.startsWith(PROGRESS) || others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
                 log.accept(line);
             } else {
                 others.add(line);
@@ -104,7 +120,6 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
 
     private ProcessBuilder builder(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OWN_FLAGS);
         Path agent = Files.createTempFile("heddle-agent-", ".jar");
         agent.toFile().deleteOnExit();
@@ -114,6 +129,18 @@ record CommandLine(List<Path> classPath, List<String> flags, Path folder, Consum
         command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
         command.add("dev.heddle.cli.Main");
         command.addAll(arguments);
-        return new ProcessBuilder(command).directory(folder.toFile());
+        // A file has room for any class path, and keeps properties with passwords out of the list of processes.
+        Path file = Files.createTempFile("heddle-arguments-", "");
+        file.toFile().deleteOnExit();
+        Files.write(file, command.stream().map(CommandLine::quoted).toList(), Charset.defaultCharset());
+        ProcessBuilder builder =
+                new ProcessBuilder(host.javaHome.resolve("bin").resolve("java").toString(), "@" + file);
+        builder.environment().clear();
+        builder.environment().putAll(host.environment);
+        return builder.directory(host.folder.toFile());
+    }
+
+    private static String quoted(String word) {
+        return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r") + '"';
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.maven;
 
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
 import java.io.File;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Plugin;
@@ -80,13 +82,13 @@ abstract class HeddleMojo extends AbstractMojo {
             ConfigurationElements.requireKnown(configured, execution.getMojoDescriptor().getPluginDescriptor());
         }
         given.configure(this, session, execution);
-        if (skip || skipTests || mavenTestSkip) {
-            getLog().info("skipped");
-            skipped();
-            return;
-        }
         try {
-            run();
+            if (skip || skipTests || mavenTestSkip) {
+                getLog().info("skipped");
+                skipped();
+            } else {
+                run();
+            }
         } catch (IOException e) {
             throw new MojoExecutionException(e.getMessage(), e);
         }
@@ -95,11 +97,25 @@ abstract class HeddleMojo extends AbstractMojo {
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
 
     /** Called instead of {@link #run} if the user has skipped the goal. */
-    void skipped() throws MojoFailureException {}
+    void skipped() throws IOException, MojoFailureException {}
 
     /** Runs a CLI command in a JVM with further flags. Returns its JSON. */
     final ResultJson heddle(Options options, List<String> flags) throws IOException {
         return commandLine(flags).run(complete(options.add(List.of("--json"))));
+    }
+
+    /** Runs a CLI command that needs no class path. Returns its JSON. */
+    final ResultJson heddle(Options options) throws IOException {
+        return commandLine(CommandLine.SHORT_RUN).run(options.add(List.of("--json")).list());
+    }
+
+    /** Runs a CLI command in a JVM like that of the build's tests, with one more flag. Returns its JSON. */
+    final ResultJson heddle(Options options, TestLaunch launch, String flag) throws IOException {
+        List<String> flags = Stream.concat(launch.flags().stream(), Stream.of(flag)).toList();
+        CommandLine.Host host =
+                new CommandLine.Host(Path.of(launch.javaHome()), Path.of(launch.folder()), launch.environment());
+        return commandLine(flags, host)
+                .run(options.add(List.of("--json")).putAll("--classpath", launch.classPath()).list());
     }
 
     /** Runs a CLI command in the terminal. Returns its exit code. */
@@ -108,13 +124,17 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     private CommandLine commandLine(List<String> ofGoal) {
+        return commandLine(ofGoal, CommandLine.Host.ofMaven(base()));
+    }
+
+    private CommandLine commandLine(List<String> ofGoal, CommandLine.Host host) {
         List<Path> own = pluginArtifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
         List<String> flags = new ArrayList<>(ofGoal);
         flags.addAll(jvmArguments == null ? List.of() : jvmArguments);
         if (hangAfter != null) {
             flags.add("-Dheddle.hangAfter=" + hangAfter);
         }
-        return new CommandLine(own, flags, base(), getLog()::info);
+        return new CommandLine(own, flags, host, getLog()::info);
     }
 
     private List<String> complete(Options options) {
@@ -152,6 +172,10 @@ abstract class HeddleMojo extends AbstractMojo {
         boolean declared = project.getPlugin(execution.getPlugin().getKey()) != null;
         return (declared ? "heddle" : execution.getPlugin().getKey() + ":" + execution.getVersion()) + ":"
                 + execution.getGoal();
+    }
+
+    final String goalName() {
+        return execution.getGoal();
     }
 
     /** Returns the number of modules in which this goal runs. */

@@ -20,7 +20,7 @@ class CommandLineTest {
     @Test
     void progressIsNotHeldBackBehindAMessage() {
         List<String> logged = new ArrayList<>();
-        List<String> held = new CommandLine(List.of(), List.of(), Path.of("."), logged::add)
+        List<String> held = new CommandLine(List.of(), List.of(), null, logged::add)
                 .logUntilMessage(List.of("heddle: a note", "progress: 7 executions, 2 s", "  at X").iterator());
         assertEquals(List.of("progress: 7 executions, 2 s"), logged);
         assertEquals(List.of("heddle: a note", "  at X"), held);

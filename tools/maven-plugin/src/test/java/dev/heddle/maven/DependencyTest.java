@@ -14,7 +14,8 @@ class DependencyTest {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
                 "dev.heddle.maven..", "dev.heddle.harness..", "dev.heddle.jvm.agent", "org.apache.maven..",
                 "org.codehaus.plexus..", "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..",
-                "org.eclipse.aether", "javax.xml..", "dev.heddle.report.junit", "java.."))
+                "org.eclipse.aether", "javax.xml..", "dev.heddle.report.junit", "dev.heddle.probe", "javax.inject",
+                "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }

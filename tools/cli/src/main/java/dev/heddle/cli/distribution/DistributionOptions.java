@@ -8,6 +8,7 @@ import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.Joining.SharedCampaign;
 import dev.heddle.runner.RunFiles;
+import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,12 +62,8 @@ public final class DistributionOptions {
 
         /** @throws UsageException if the text does not have the form K/N */
         static Part parse(String text) {
-            String[] parts = text.split("/");
-            boolean valid = text.matches("[1-9][0-9]{0,5}/[1-9][0-9]{0,5}");
-            if (!valid || Integer.parseInt(parts[0]) > Integer.parseInt(parts[1])) {
-                throw new UsageException("--share '" + text + "' must be of the form K/N, from 1/N to N/N, as in 3/20");
-            }
-            return new Part(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
+            Share share = Share.parse(text);
+            return new Part(share.number(), share.of());
         }
     }
 

@@ -1,16 +1,22 @@
 package dev.heddle.cli.option;
 
+import dev.heddle.harness.fuzz.RunDirectory;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The option that says where a scenario and its libraries are. */
 public final class ClassPathOption {
+    private static final int SHORT_LENGTH = 80;
+
     @Option(
             names = "--classpath",
             paramLabel = "JARS",
@@ -47,6 +53,22 @@ public final class ClassPathOption {
     /** Refuses invalid entries. */
     public void check() {
         paths();
+    }
+
+    /** Like {@link #arguments}, but a long option is written to a file of arguments, which the result names. */
+    public List<String> shortArguments(Path file) {
+        if (String.join(" ", given).length() <= SHORT_LENGTH) {
+            return arguments();
+        }
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            RunDirectory.writeWhole(file, arguments().stream()
+                    .map(word -> '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
+                    .collect(Collectors.joining()));
+            return List.of("@" + file);
+        } catch (IOException e) {
+            return arguments();
+        }
     }
 
     /** Returns the option as it was given, for another command line. */

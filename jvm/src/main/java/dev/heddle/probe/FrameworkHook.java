@@ -1,0 +1,189 @@
+package dev.heddle.probe;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+/**
+ * The methods by which test frameworks run or filter tests. The frameworks are reached by reflection, because the
+ * agent's class loader may not see them.
+ */
+enum FrameworkHook {
+    PLATFORM_RUN("", "execute", "(Lorg/junit/platform/engine/ExecutionRequest;)V", true) {
+        @Override
+        void collect(Object engine, Object request, SelectedTests tests) {
+            for (Object child : (Iterable<?>) call(call(request, "getRootTestDescriptor"), "getChildren")) {
+                collectDescriptor(child, tests, true);
+            }
+        }
+    },
+    PLATFORM_FILTER("org/junit/platform/engine/support/descriptor/", "removeFromHierarchy", "()V", false) {
+        @Override
+        void collect(Object descriptor, Object none, SelectedTests tests) {
+            collectDescriptor(descriptor, tests, false);
+        }
+    },
+    JUNIT4_RUN("", "run", "(Lorg/junit/runner/notification/RunNotifier;)V", true) {
+        @Override
+        void collect(Object runner, Object notifier, SelectedTests tests) {
+            collectDescription(call(runner, "getDescription"), null, tests, true);
+        }
+    },
+    JUNIT4_FILTER("", "filter", "(Lorg/junit/runner/manipulation/Filter;)V", false) {
+        @Override
+        void collect(Object runner, Object filter, SelectedTests tests) {
+            collectDescription(call(runner, "getDescription"), null, tests, false);
+        }
+    },
+    TESTNG_RUN("org/testng/TestRunner", "run", "()V", true) {
+        @Override
+        void collect(Object runner, Object none, SelectedTests tests) {
+            List<Object> running = List.of((Object[]) call(runner, "getAllTestMethods"));
+            for (Object method : running) {
+                Class<?> type = (Class<?>) call(call(method, "getTestClass"), "getRealClass");
+                tests.add(null, type.getName(), (String) call(method, "getMethodName"), true);
+            }
+            for (Object method : (Iterable<?>) call(runner, "getExcludedMethods")) {
+                if ((boolean) call(method, "isTest") && call(method, "getInstance") != null) {
+                    String className = call(method, "getInstance").getClass().getName();
+                    tests.add(null, className, (String) call(method, "getMethodName"), false);
+                }
+            }
+            set(runner, "m_endDate", new Date());
+        }
+    },
+    SCALATEST_RUN("org/scalatest/tools/SuiteRunner", "run", "()V", true) {
+        @Override
+        void collect(Object runner, Object none, SelectedTests tests) {
+            collectSuite(get(runner, "suite"), call(get(runner, "args"), "filter"), tests);
+            call(get(runner, "status"), "setCompleted");
+        }
+    };
+
+    /** The beginning of the names of the classes that may have the method, with slashes. */
+    final String owner;
+    final String method;
+    final String descriptor;
+    /** True if the method is replaced, and false if it is only watched. */
+    final boolean runsTests;
+
+    FrameworkHook(String owner, String method, String descriptor, boolean runsTests) {
+        this.owner = owner;
+        this.method = method;
+        this.descriptor = descriptor;
+        this.runsTests = runsTests;
+    }
+
+    /** @param argument the method's argument, or its receiver if it has none */
+    abstract void collect(Object receiver, Object argument, SelectedTests tests);
+
+    private static void collectDescriptor(Object descriptor, SelectedTests tests, boolean runs) {
+        Collection<?> children = (Collection<?>) call(descriptor, "getChildren");
+        Object source = source(descriptor, "MethodSource");
+        if (source == null && !children.isEmpty()) {
+            children.forEach(child -> collectDescriptor(child, tests, runs));
+            return;
+        }
+        String inner = null;
+        String outer = null;
+        for (Object at = descriptor; at != null; at = ((Optional<?>) call(at, "getParent")).orElse(null)) {
+            Object named = source(at, inner == null ? "(Method|Class)Source" : "ClassSource");
+            String name = named == null ? null : (String) call(named, "getClassName");
+            inner = inner == null ? name : inner;
+            outer = name != null && inner.startsWith(name + "$") ? name : outer;
+        }
+        if (source != null) {
+            tests.add(outer, inner, (String) call(source, "getMethodName"), runs);
+        } else if (runs && inner != null) {
+            tests.add(outer, inner, SelectedTests.UNNAMED, true);
+        } else if (runs) {
+            tests.addUnsupported((String) call(descriptor, "getDisplayName"));
+        }
+    }
+
+    /** Returns the source of a descriptor if the simple name of its class matches a pattern, otherwise null. */
+    private static Object source(Object descriptor, String kinds) {
+        return ((Optional<?>) call(descriptor, "getSource"))
+                .filter(source -> source.getClass().getSimpleName().matches(kinds)).orElse(null);
+    }
+
+    private static void collectDescription(Object description, String outer, SelectedTests tests, boolean runs) {
+        String className = (String) call(description, "getClassName");
+        String test = (String) call(description, "getMethodName");
+        Collection<?> children = (Collection<?>) call(description, "getChildren");
+        boolean isClass = call(description, "getTestClass") != null;
+        if (children.isEmpty() && (test != null || isClass && runs)) {
+            boolean named = test != null && !test.equals("initializationError");
+            tests.add(outer, className, named ? test : SelectedTests.UNNAMED, runs);
+        }
+        String own = isClass && (outer == null || !className.startsWith(outer + "$")) ? className : outer;
+        children.forEach(child -> collectDescription(child, own, tests, runs));
+    }
+
+    private static void collectSuite(Object suite, Object filter, SelectedTests tests) {
+        String className = suite.getClass().getName();
+        if (className.equals("org.scalatest.tools.DiscoverySuite")) {
+            elements(call(suite, "nestedSuites")).forEach(nested -> collectSuite(nested, filter, tests));
+            return;
+        }
+        Object names = call(suite, "testNames");
+        elements(names).forEach(test -> tests.add(null, className, (String) test, false));
+        for (Object kept : elements(call(filter, "apply", names, call(suite, "tags"), call(suite, "suiteId")))) {
+            tests.add(null, className, (String) call(kept, "_1"), true);
+        }
+    }
+
+    private static List<Object> elements(Object scalaCollection) {
+        List<Object> elements = new ArrayList<>();
+        for (Object each = call(scalaCollection, "iterator"); (boolean) call(each, "hasNext");) {
+            elements.add(call(each, "next"));
+        }
+        return elements;
+    }
+
+    /** Calls the public method with this name that accepts the arguments. */
+    private static Object call(Object receiver, String name, Object... arguments) {
+        try {
+            for (Method method : receiver.getClass().getMethods()) {
+                Class<?>[] parameters = method.getParameterTypes();
+                if (method.getName().equals(name) && parameters.length == arguments.length
+                        && IntStream.range(0, arguments.length).allMatch(i -> parameters[i].isInstance(arguments[i]))) {
+                    method.setAccessible(true);
+                    return method.invoke(receiver, arguments);
+                }
+            }
+            throw new NoSuchMethodException(name);
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(receiver, name, e);
+        }
+    }
+
+    private static Object get(Object receiver, String name) {
+        try {
+            Field field = receiver.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(receiver);
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(receiver, name, e);
+        }
+    }
+
+    private static void set(Object receiver, String name, Object value) {
+        try {
+            Field field = receiver.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            field.set(receiver, value);
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(receiver, name, e);
+        }
+    }
+
+    private static IllegalStateException unsupported(Object receiver, String member, Exception cause) {
+        return new IllegalStateException("Heddle cannot list the tests of this version of the test framework ("
+                + receiver.getClass().getName() + "." + member + "); please report this", cause);
+    }
+}

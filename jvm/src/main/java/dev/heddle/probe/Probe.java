@@ -1,0 +1,139 @@
+package dev.heddle.probe;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+/**
+ * The agent that writes a {@link TestLaunch}. It replaces the methods by which test frameworks run their tests. By then
+ * the build tool has applied all its filters and settings, so Heddle does not have to know them.
+ */
+public final class Probe {
+    /** The system properties that describe this JVM or Heddle's goal, and not the tests. */
+    private static final Pattern NOT_OF_TESTS =
+            Pattern.compile("(sun\\.|heddle\\.|java\\.class\\.path|user\\.timezone|surefire\\.real\\.).*");
+    private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib:jdwp|Xrunjdwp).*");
+
+    private static final Map<Object, Object> INITIAL_PROPERTIES = new HashMap<>(System.getProperties());
+    private static final SelectedTests TESTS = new SelectedTests();
+    /** The jars of the frameworks that have been asked to run tests. Surefire adds those that a project lacks. */
+    private static final Set<String> FRAMEWORK_JARS = new LinkedHashSet<>();
+    private static Path result;
+
+    private Probe() {}
+
+    /** Called by the JVM. The option is the file to write. */
+    public static void premain(String file, Instrumentation jvm) {
+        result = Path.of(file);
+        jvm.addTransformer(new ClassFileTransformer() {
+            @Override
+            public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain in, byte[] bytes) {
+                return loader == null || name == null || name.startsWith("dev/heddle/") ? null : hooked(name, bytes);
+            }
+        });
+    }
+
+    /** Returns the class with calls of {@link #enter}, or null if it has no method of a {@link FrameworkHook}. */
+    private static byte[] hooked(String className, byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        List<FrameworkHook> hooks = new ArrayList<>();
+        for (FrameworkHook hook : FrameworkHook.values()) {
+            if (className.startsWith(hook.owner) && text.contains(hook.descriptor)) {
+                hooks.add(hook);
+            }
+        }
+        if (hooks.isEmpty()) {
+            return null;
+        }
+        ClassNode type = new ClassNode();
+        new ClassReader(bytes).accept(type, 0);
+        for (MethodNode method : type.methods) {
+            for (FrameworkHook hook : hooks) {
+                if (method.name.equals(hook.method) && method.desc.equals(hook.descriptor)
+                        && method.instructions.size() > 0 && (method.access & Opcodes.ACC_STATIC) == 0) {
+                    insert(hook, method);
+                }
+            }
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private static void insert(FrameworkHook hook, MethodNode method) {
+        InsnList code = new InsnList();
+        code.add(new LdcInsnNode(hook.name()));
+        code.add(new VarInsnNode(Opcodes.ALOAD, 0));
+        code.add(new VarInsnNode(Opcodes.ALOAD, method.desc.startsWith("()") ? 0 : 1));
+        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(Probe.class), "enter",
+                "(Ljava/lang/String;Ljava/lang/Object;Ljava/lang/Object;)V"));
+        if (hook.runsTests) {
+            code.add(new InsnNode(Opcodes.RETURN));
+            method.instructions.clear();
+            method.tryCatchBlocks.clear();
+            method.localVariables = null;
+            method.visibleLocalVariableAnnotations = null;
+            method.invisibleLocalVariableAnnotations = null;
+        }
+        method.instructions.insert(code);
+    }
+
+    /** Called at the beginning of the method of a {@link FrameworkHook}. */
+    public static synchronized void enter(String name, Object receiver, Object argument) throws IOException {
+        FrameworkHook hook = FrameworkHook.valueOf(name);
+        hook.collect(receiver, argument, TESTS);
+        if (hook.runsTests) {
+            Stream.of(receiver, argument).map(value -> value.getClass().getProtectionDomain().getCodeSource())
+                    .filter(source -> source != null && source.getLocation() != null)
+                    .forEach(source -> FRAMEWORK_JARS
+                            .add(Path.of(URI.create(source.getLocation().toString())).toString()));
+            launch(receiver.getClass().desiredAssertionStatus()).write(result);
+        }
+    }
+
+    private static TestLaunch launch(boolean assertions) {
+        List<String> flags = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        flags.removeIf(AGENT.asMatchPredicate());
+        for (String name : new TreeSet<>(System.getProperties().stringPropertyNames())) {
+            if (!NOT_OF_TESTS.matcher(name).matches()
+                    && !System.getProperty(name).equals(INITIAL_PROPERTIES.get(name))) {
+                flags.add("-D" + name + "=" + System.getProperty(name));
+            }
+        }
+        flags.add(assertions ? "-ea" : "-da");
+        Set<String> classPath = new LinkedHashSet<>(List.of(System
+                .getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
+                .split(File.pathSeparator)));
+        classPath.addAll(FRAMEWORK_JARS);
+        classPath.removeIf(entry -> entry.isEmpty() || !Files.exists(Path.of(entry)));
+        return new TestLaunch(System.getProperty("java.home"), System.getProperty("user.dir"), flags,
+                new TreeMap<>(System.getenv()), new ArrayList<>(classPath), TESTS.names(), TESTS.unsupported());
+    }
+}

@@ -1,0 +1,193 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.suite.TestVerdict.Kind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Turns the results of a class's orders into verdicts. It explains each failure only once. */
+final class ClassVerdicts {
+    /** The real time for explaining one failure. It does not affect the test's outcome. */
+    private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final TestSelection selection;
+    private final FailureFiles files;
+    private final BooleanSupplier stopped;
+
+    /** The tests that have failed in all orders, and can run on the plain runtime without a rejected test. */
+    private final Set<String> comparable = new LinkedHashSet<>();
+
+    private final Set<String> overLimit = new HashSet<>();
+    private final Map<String, Explained> explained = new HashMap<>();
+    private TestExecutor executor;
+    private boolean repeatable = true;
+    private double secondsPerTest;
+
+    /**
+     * The verdicts of a class.
+     *
+     * @param comparable the tests that failed in all orders, and did nothing that Heddle has refused
+     * @param overLimit the tests that failed because they exceeded a limit
+     * @param repeatable false if a failure has not occurred again in the same order
+     */
+    record Result(List<TestVerdict> verdicts, Set<String> comparable, Set<String> overLimit, boolean repeatable) {}
+
+    /** @param diagnosis null if the failure has not occurred again in the same order */
+    private record Explained(Diagnosis diagnosis, Path schedule) {}
+
+    /** @param stopped returns true if the run has to end early */
+    ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
+        this.selection = selection;
+        this.files = files;
+        this.stopped = stopped;
+    }
+
+    Result of(ClassSearch search, TestExecutor ofWorker) {
+        executor = ofWorker;
+        comparable.clear();
+        Map<String, TestTally> tallies = search.tallies(executor);
+        TestTally ofFixture = Objects.requireNonNullElseGet(tallies.remove(TestProgress.FIXTURE), TestTally::new);
+        if (stopped.getAsBoolean()) {
+            tallies.values().removeIf(TestTally::isEmpty);
+        }
+        secondsPerTest = search.seconds() / Math.max(1, tallies.size());
+        TestVerdict fixture = verdict(TestProgress.FIXTURE, ofFixture);
+        boolean sound = fixture.message().isEmpty();
+        List<TestVerdict> verdicts = new ArrayList<>(sound ? List.of() : List.of(fixture));
+        tallies.forEach((test, tally) -> {
+            TestVerdict own = verdict(test, tally);
+            verdicts.add(sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
+        });
+        // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
+        comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
+        return new Result(verdicts, comparable, overLimit, repeatable);
+    }
+
+    private TestVerdict afterFixture(TestVerdict fixture, TestVerdict own, TestTally tally) {
+        if (fixture.outcome() == Kind.REJECTED) {
+            return of(own.test(), Kind.REJECTED, tally, TestVerdict.NOT_CONTROLLED, List.of());
+        }
+        return own.outcome() == Kind.SKIPPED ? of(own.test(), Kind.SKIPPED, tally, TestVerdict.NOT_RUN, List.of())
+                : own;
+    }
+
+    private TestVerdict verdict(String test, TestTally tally) {
+        if (tally.failing != null) {
+            return failure(test, tally);
+        } else if (tally.rejection != null) {
+            return of(test, Kind.REJECTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
+                    List.of("fix: " + tally.rejection.remedy()));
+        }
+        KnownFlaky known = files.options().known();
+        if (tally.passing != null && known.hasOrder(name(test)) && !stopped.getAsBoolean()) {
+            return of(test, Kind.FIXED, tally, "passes in its saved order now; remove it from " + known.file(),
+                    List.of());
+        }
+        UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
+        return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
+                denial == null ? List.of() : List.of("refused: " + inWordsOfTest(denial)));
+    }
+
+    private static String inWordsOfTest(UncontrolledBehavior behavior) {
+        return behavior.what().replaceFirst("^" + TestProgram.NODE + " ", "the test ");
+    }
+
+    private String name(String test) {
+        return selection.className() + "#" + test;
+    }
+
+    private TestVerdict failure(String test, TestTally tally) {
+        Explained cause = explained.computeIfAbsent(test, any -> explain(test, tally));
+        if (cause.diagnosis() != null) {
+            return failure(test, tally, cause.diagnosis(), cause.schedule());
+        }
+        repeatable = false;
+        List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
+        details.add("fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
+        return of(test, isKnown(test) ? Kind.KNOWN : Kind.FLAKY, tally,
+                "failed once, but not when the same order was replayed", details);
+    }
+
+    private boolean isKnown(String test) {
+        return files.options().known().growing() || files.options().known().lists(name(test));
+    }
+
+    private Explained explain(String test, TestTally tally) {
+        Explained unexplained = new Explained(
+                new Diagnosis(null, null, tally.passing != null, List.of()), files.saveSchedule(test, tally.failing));
+        if (tally.failing.excess(test) != null) {
+            // Each replay would use up the limit again.
+            overLimit.add(test);
+            return unexplained;
+        } else if (tally.kept && tally.passing != null && files.options().known().lists(name(test))) {
+            return unexplained;
+        }
+        boolean repeats = stopped.getAsBoolean() || executor.replay(tally.failing.order(), test).failed(test);
+        if (stopped.getAsBoolean()) {
+            return unexplained;
+        } else if (!repeats) {
+            return new Explained(null, null);
+        }
+        Diagnosis diagnosis = executor
+                .within(EXPLAINING_NANOS, () -> Diagnosis.of(executor, test, tally, files.options()))
+                .orElseGet(() -> new Diagnosis(null, null, tally.passing != null,
+                        List.of("There was no time to minimize and explain this order.")));
+        return new Explained(diagnosis, diagnosis.failing() == null
+                ? unexplained.schedule()
+                : files.saveSchedule(test, diagnosis.failing().trial()));
+    }
+
+    /** @param schedule null if it could not be saved */
+    private TestVerdict failure(String test, TestTally tally, Diagnosis diagnosis, Path schedule) {
+        Trial failing = diagnosis.failing() == null ? tally.failing : diagnosis.failing().trial();
+        TestFailure failure = failing.failures().get(test);
+        boolean passes = tally.failures < tally.executions || diagnosis.passesSomehow();
+        boolean told = passes && diagnosis.failing() != null && !diagnosis.lines().isEmpty();
+        List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
+        details.addAll(passes ? diagnosis.lines() : List.of());
+        Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
+        if (!passes && tally.rejection == null && tally.executions > 0) {
+            comparable.add(test);
+        }
+        String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
+        Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay);
+        boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
+        Kind outcome = passes && isKnown(test) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
+        return new TestVerdict(selection.className(), test, outcome, executions(tally), frequency(tally, passes),
+                details, new TestVerdict.Saved(schedule, page, replay));
+    }
+
+    private static String frequency(TestTally tally, boolean passes) {
+        if (tally.failures == 0) {
+            return "fails in its saved schedule";
+        } else if (tally.failures < tally.executions) {
+            return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "order");
+        }
+        String orders = tally.executions == 1 ? "the fixed order" : "all " + Quantity.of(tally.executions, "order");
+        return "fails in " + orders + (passes ? ", but passes in others" : "");
+    }
+
+    private TestVerdict of(String test, Kind outcome, TestTally tally, String message, List<String> details) {
+        return new TestVerdict(selection.className(), test, outcome, executions(tally), message, details, null);
+    }
+
+    private TestVerdict.Executions executions(TestTally tally) {
+        return new TestVerdict.Executions(tally.executions, tally.failures, tally.firstFailed, secondsPerTest);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.heddle.runner.suite;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Hands out the work of a suite to its workers: single orders of classes, and the judging of classes. Thread-safe.
+ *
+ * <p>Without a time limit, classes run in sequence, and idle workers share the orders of the last ones. With a time
+ * limit, all fixed orders come first. The next order then goes to the class that has had the least time for each test
+ * that may still turn out to be flaky, and a class whose orders repeat each other gets less.
+ */
+final class OrderQueue {
+    /** The remaining time of a class below which it does not pay that another worker loads the class. */
+    private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final OrderPlan plan;
+    private final BooleanSupplier stopped;
+    private final LongSupplier clock;
+    private final long startNanos;
+    private final List<Entry> entries;
+
+    sealed interface Work {
+        ClassRun run();
+    }
+
+    record RunOrder(ClassRun run, int number, long startNanos) implements Work {}
+
+    /** @param last false if the class has a new failure, and more orders may follow */
+    record Judge(ClassRun run, boolean last) implements Work {}
+
+    private static final class Entry {
+        final ClassRun run;
+        int nextOrder;
+        int workers;
+        long spentNanos;
+        boolean judging;
+
+        Entry(ClassRun run) {
+            this.run = run;
+        }
+
+        ClassSearch.Outlook outlook() {
+            return run.outlook();
+        }
+    }
+
+    /** @param clock returns the real time in nanoseconds */
+    OrderQueue(List<ClassRun> runs, OrderPlan plan, BooleanSupplier stopped, LongSupplier clock) {
+        this.plan = plan;
+        this.stopped = stopped;
+        this.clock = clock;
+        startNanos = clock.getAsLong();
+        entries = new ArrayList<>(runs.stream().map(Entry::new).toList());
+    }
+
+    /**
+     * Waits until there is work. Returns null if all classes have been judged.
+     *
+     * @param done the work that the caller has just done, or null
+     */
+    synchronized Work next(Work done) throws InterruptedException {
+        if (done != null) {
+            finish(done);
+            notifyAll();
+        }
+        Work work = choose();
+        while (work == null && !entries.isEmpty()) {
+            wait();
+            work = choose();
+        }
+        return work;
+    }
+
+    private void finish(Work done) {
+        Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
+        if (done instanceof RunOrder order) {
+            entry.workers--;
+            // The first order has to load the classes, which says nothing about the cost of the others.
+            entry.spentNanos += order.number() == 0 ? 0 : clock.getAsLong() - order.startNanos();
+        } else if (((Judge) done).last()) {
+            entries.remove(entry);
+        } else {
+            entry.judging = false;
+        }
+    }
+
+    private Work choose() {
+        for (Entry entry : entries) {
+            if (entry.workers == 0 && !entry.judging && (hasEnded(entry) || entry.run.hasNewFailure())) {
+                entry.judging = true;
+                return new Judge(entry.run, hasEnded(entry));
+            }
+        }
+        Entry best = entries.stream().filter(this::canRun).min(plan.isTimed()
+                ? Comparator.comparing((Entry entry) -> entry.nextOrder > 0).thenComparingDouble(OrderQueue::service)
+                : Comparator.comparingInt(entry -> entry.workers)).orElse(null);
+        if (best == null) {
+            return null;
+        }
+        best.workers++;
+        return new RunOrder(best.run, best.nextOrder++, clock.getAsLong());
+    }
+
+    private boolean hasEnded(Entry entry) {
+        return stopped.getAsBoolean() || entry.nextOrder > 0
+                && (entry.nextOrder >= plan.executions() || entry.outlook().over() || nanosLeft() <= 0);
+    }
+
+    private boolean canRun(Entry entry) {
+        if (entry.judging || hasEnded(entry) || entry.run.hasNewFailure()) {
+            return false;
+        }
+        long nanosOfRest = plan.isTimed()
+                ? nanosLeft()
+                : (long) ((double) entry.spentNanos / Math.max(1, entry.nextOrder)
+                        * (plan.executions() - entry.nextOrder));
+        return entry.workers == 0 || entry.outlook().orders() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
+    }
+
+    private static double service(Entry entry) {
+        ClassSearch.Outlook outlook = entry.outlook();
+        double repetition = (outlook.orders() + 1.0) / (outlook.distinctOrders() + 1.0);
+        double expectedNanos =
+                entry.spentNanos * (1 + (double) entry.workers / Math.max(1, outlook.orders())) + entry.workers;
+        return expectedNanos * repetition * repetition / Math.max(1, outlook.openTests());
+    }
+
+    /** Returns the real time until the limit, which may be negative. */
+    long nanosLeft() {
+        return plan.nanos() - (clock.getAsLong() - startNanos);
+    }
+}

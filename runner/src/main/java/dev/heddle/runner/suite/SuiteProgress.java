@@ -1,0 +1,41 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.schedule.Quantity;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The state of a running suite.
+ *
+ * @param done the share of the work that is done, from 0 to 1
+ * @param orders the number of orders of whole classes
+ * @param nanosLeft the remaining real time; negative if it is unknown or used up
+ */
+record SuiteProgress(double done, long tests, long orders, long failing, long nanosLeft) {
+    private static final int BAR_WIDTH = 20;
+
+    /** @param nanosLeft the real time until the limit of the plan, even if that is {@link OrderPlan#UNTIMED} */
+    static SuiteProgress of(List<ClassRun> runs, OrderPlan plan, long nanosLeft) {
+        List<ClassSearch.Outlook> outlooks = runs.stream().map(ClassRun::outlook).toList();
+        long spentNanos = plan.nanos() - nanosLeft;
+        double done = plan.isTimed() ? Math.min(1, (double) spentNanos / plan.nanos()) : outlooks.stream()
+                .mapToDouble(one -> one.over() ? 1 : (double) one.orders() / Math.max(1, plan.executions()))
+                .average().orElse(1);
+        // The first orders are slow, because classes are loaded, so an early estimate would be far too high.
+        long estimateNanos = done < 0.1 ? -1 : (long) (spentNanos * (1 - done) / done);
+        return new SuiteProgress(done, outlooks.stream().mapToLong(ClassSearch.Outlook::tests).sum(),
+                outlooks.stream().mapToLong(ClassSearch.Outlook::orders).sum(),
+                outlooks.stream().mapToLong(ClassSearch.Outlook::failingTests).sum(),
+                plan.isTimed() ? nanosLeft : estimateNanos);
+    }
+
+    /** Returns a line such as {@code [#####---------------] 214 tests, 1,200 orders, 1 failing, 7:30 left}. */
+    String line() {
+        int filled = (int) (done * BAR_WIDTH);
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(nanosLeft);
+        return "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + Quantity.of(tests, "test") + ", "
+                + Quantity.of(orders, "order") + (failing == 0 ? "" : ", " + Quantity.of(failing) + " failing")
+                + (nanosLeft <= 0 ? "" : String.format(Locale.ROOT, ", %d:%02d left", seconds / 60, seconds % 60));
+    }
+}

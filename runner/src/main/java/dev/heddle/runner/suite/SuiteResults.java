@@ -1,0 +1,104 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.runner.Share;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The file with the verdicts of one module or one part of a suite, which {@code merge} reads. Its first line names the
+ * part. Each further line is a verdict, whose values are separated by tabs.
+ */
+public record SuiteResults(Share share, List<TestVerdict> verdicts) {
+    /** Returns true if a file is named like a file of results. */
+    public static boolean isName(Path file) {
+        return file.getFileName().toString().matches("tests-[0-9]+-of-[0-9]+\\.txt");
+    }
+
+    /** Writes the file into a folder, and returns it. */
+    public Path write(Path folder) throws IOException {
+        StringBuilder text = new StringBuilder(share.number() + "/" + share.of() + "\n");
+        for (TestVerdict verdict : verdicts) {
+            TestVerdict.Executions orders = verdict.executions();
+            TestVerdict.Saved files =
+                    Objects.requireNonNullElse(verdict.files(), new TestVerdict.Saved(null, null, null));
+            text.append(Stream.of(verdict.className(), verdict.test(), verdict.outcome().name(), orders.count(),
+                    orders.failed(), orders.firstFailed(), orders.seconds(), verdict.message(),
+                    String.join("\n", verdict.details()), within(folder, files.schedule()),
+                    within(folder, files.page()), files.replay())
+                    .map(value -> Objects.toString(value, "").replace("\\", "\\\\").replace("\t", "\\t")
+                            .replace("\n", "\\n").replace("\r", "\\r"))
+                    .collect(Collectors.joining("\t", "", "\n")));
+        }
+        // A result of an earlier run in other parts would count twice.
+        try (Stream<Path> earlier = Files.list(Files.createDirectories(folder))) {
+            for (Path file : earlier.filter(SuiteResults::isName).toList()) {
+                if (!file.toString().endsWith("-of-" + share.of() + ".txt")) {
+                    Files.delete(file);
+                }
+            }
+        }
+        String name = "tests-" + share.number() + "-of-" + share.of() + ".txt";
+        return RunDirectory.writeWhole(folder.resolve(name), text.toString());
+    }
+
+    private static Path within(Path folder, Path file) {
+        return file == null ? null : folder.toAbsolutePath().relativize(file.toAbsolutePath());
+    }
+
+    /**
+     * Returns the verdicts of several files.
+     *
+     * @param complete true if all parts must be among the files
+     * @throws UsageException if a file is unreadable, or the result of a part is missing
+     */
+    public static List<TestVerdict> merge(List<Path> files, boolean complete) {
+        List<SuiteResults> parts = files.stream().map(SuiteResults::read).toList();
+        Map<Share, Long> counts =
+                parts.stream().collect(Collectors.groupingBy(SuiteResults::share, Collectors.counting()));
+        for (SuiteResults part : complete ? parts : List.<SuiteResults>of()) {
+            for (int number = 1; number <= part.share.of(); number++) {
+                // Each module has a file for each part.
+                if (counts.getOrDefault(new Share(number, part.share.of()), 0L) < counts.get(part.share)) {
+                    throw new UsageException("a result of part " + number + " of " + part.share.of()
+                            + " is missing; run that part, and name its folder too");
+                }
+            }
+        }
+        return parts.stream().flatMap(part -> part.verdicts.stream())
+                .sorted(Comparator.comparing(TestVerdict::className)).toList();
+    }
+
+    private static SuiteResults read(Path file) {
+        try {
+            List<String> lines = Files.readAllLines(file);
+            return new SuiteResults(Share.parse(lines.get(0)),
+                    lines.stream().skip(1).map(line -> verdict(line, file)).toList());
+        } catch (IOException e) {
+            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
+        } catch (RuntimeException e) {
+            throw new UsageException(file + " is damaged, or was not written by 'test'; run this part again", e);
+        }
+    }
+
+    private static TestVerdict verdict(String line, Path file) {
+        List<String> values = Stream.of(line.split("\t", -1)).map(String::translateEscapes).toList();
+        TestVerdict.Executions orders = new TestVerdict.Executions(Integer.parseInt(values.get(3)),
+                Integer.parseInt(values.get(4)), values.get(5).isEmpty() ? null : Integer.valueOf(values.get(5)),
+                Double.parseDouble(values.get(6)));
+        Function<String, Path> saved = name -> name.isEmpty() ? null : file.resolveSibling(name);
+        return new TestVerdict(values.get(0), values.get(1), TestVerdict.Kind.valueOf(values.get(2)), orders,
+                values.get(7), values.get(8).lines().toList(),
+                new TestVerdict.Saved(saved.apply(values.get(9)), saved.apply(values.get(10)), values.get(11)));
+    }
+}

@@ -1,0 +1,177 @@
+package dev.heddle.runner.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.RunControl;
+import dev.heddle.runner.RunListener;
+import dev.heddle.runner.Share;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.suite.TestVerdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A suite as a team runs it: with a time budget, known flaky tests, several workers, and in parts. */
+class WholeBuildTest {
+    private static final String PACKAGE = "dev.heddle.awkward.";
+    private static final String FLAKY = "waitsTooBriefly";
+    /** The number of orders ends these runs, and not the time. */
+    private static final OrderPlan TIMED = new OrderPlan(1, null, 30, TimeUnit.HOURS.toNanos(1));
+    private static final OrderPlan UNTIMED = new OrderPlan(1, null, 30, OrderPlan.UNTIMED);
+    private static final Queue<TestExecutor> EXECUTORS = new ConcurrentLinkedQueue<>();
+
+    private final List<TestVerdict> told = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterAll
+    static void closeExecutors() {
+        EXECUTORS.forEach(TestExecutor::close);
+    }
+
+    private Map<String, TestVerdict> run(String name, OrderPlan plan, KnownFlaky known, int jobs) {
+        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(),
+                known, folder.resolve("out"), Path::toString);
+        return new SuiteRun(options, new RunListener() {}, RunControl.NONE, EXECUTORS)
+                .run(List.of(TestSelection.parse(PACKAGE + name)), jobs, new SuiteRun.Verdicts() {
+                    @Override
+                    public void known(TestVerdict verdict) {
+                        told.add(verdict);
+                    }
+                }).stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
+    }
+
+    private Map<String, TestVerdict> run(String name, OrderPlan plan) {
+        return run(name, plan, KnownFlaky.NONE, 1);
+    }
+
+    @Test
+    void theTimeGoesToConcurrentTests() {
+        Map<String, TestVerdict> verdicts = run("Mixed", TIMED);
+
+        assertEquals(1, verdicts.get("adds").executions().count());
+        assertEquals(1, verdicts.get("sleeps").executions().count());
+        assertEquals(30, verdicts.get("joins").executions().count());
+        assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
+    }
+
+    @Test
+    void aFlakyTestIsToldOnceAndBeforeItsClassHasEnded() {
+        run("Mixed", TIMED);
+
+        assertEquals(FLAKY, told.get(0).test());
+        assertTrue(told.get(0).executions().count() < 30);
+        assertEquals(4, told.size());
+    }
+
+    @Test
+    void eachTestRunsInTheFixedOrderEvenIfTheTimeIsOver() {
+        assertEquals(List.of(1, 1, 1, 1), run("Mixed", new OrderPlan(1, null, 30, 1)).values().stream()
+                .map(verdict -> verdict.executions().count()).toList());
+    }
+
+    @Test
+    void aTestThatAnotherNeedsIsNotLeftOut() {
+        Map<String, TestVerdict> verdicts = run("InSequence", TIMED);
+
+        assertEquals(Kind.PASSED, verdicts.get("second").outcome());
+        assertEquals(30, verdicts.get("first").executions().count());
+    }
+
+    @Test
+    void workersThatShareAClassCountTheSameOrders() {
+        TestVerdict alone = run("Mixed", TIMED).get(FLAKY);
+        TestVerdict shared = run("Mixed", TIMED, KnownFlaky.NONE, 3).get(FLAKY);
+
+        assertEquals(alone.message(), shared.message());
+        assertEquals(alone.executions().firstFailed(), shared.executions().firstFailed());
+    }
+
+    @Test
+    void aBrokenFixtureIsOneError() {
+        Collection<TestVerdict> verdicts = run("BrokenFixture", UNTIMED).values();
+
+        assertEquals(List.of(TestProgress.FIXTURE),
+                verdicts.stream().filter(verdict -> !verdict.news().isEmpty()).map(TestVerdict::test).toList());
+        assertEquals(1, verdicts.stream().filter(TestVerdict::isFailure).count());
+    }
+
+    @Test
+    void aKnownFlakyTestIsListedAndDoesNotFail() {
+        KnownFlaky growing = KnownFlaky.read(folder, true);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
+
+        Map<String, TestVerdict> verdicts =
+                run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), KnownFlaky.read(folder, false), 1);
+        assertEquals(Kind.KNOWN, verdicts.get(FLAKY).outcome());
+        assertEquals(ExitCode.OK, new SuiteReports(List.copyOf(verdicts.values()), folder).exit());
+    }
+
+    @Test
+    void aKnownTestWhoseOrderPassesIsFixedAndOthersStillFail() throws IOException {
+        KnownFlaky growing = KnownFlaky.read(folder, true);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
+        Files.writeString(growing.file(), Files.readString(growing.file()).replace(FLAKY, "joins"));
+
+        KnownFlaky known = KnownFlaky.read(folder, false);
+        Map<String, TestVerdict> verdicts = run("Mixed", UNTIMED, known, 1);
+        assertEquals(Kind.FIXED, verdicts.get("joins").outcome());
+        assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
+
+        known.update(List.copyOf(verdicts.values()));
+        assertEquals(Map.of(), KnownFlaky.read(folder, false).orders());
+    }
+
+    @Test
+    void aKnownTestThatAlwaysFailsStillFails() throws IOException {
+        Files.writeString(folder.resolve("known-flaky.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
+
+        assertEquals(Kind.FAILED,
+                run("BrokenFixture", UNTIMED, KnownFlaky.read(folder, false), 1).get(TestProgress.FIXTURE).outcome());
+    }
+
+    @Test
+    void eachClassIsInExactlyOnePart() {
+        List<String> classes = List.of("E", "A", "D", "B", "C");
+
+        assertEquals(List.of("A", "B", "C", "D", "E"), Stream.of(1, 2, 3)
+                .flatMap(number -> new Share(number, 3).select(classes).stream()).sorted().toList());
+    }
+
+    @Test
+    void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
+        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4, 0.5),
+                "fails", List.of("one", "two"), new TestVerdict.Saved(folder.resolve("a.schedule"), null, "replay"));
+        Path first = new SuiteResults(new Share(1, 2), List.of(flaky)).write(folder);
+        Path second = new SuiteResults(new Share(2, 2), List.of()).write(folder);
+
+        assertEquals(List.of(flaky), SuiteResults.merge(List.of(first, second), true));
+        assertEquals("a result of part 2 of 2 is missing; run that part, and name its folder too",
+                assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first), true)).getMessage());
+    }
+
+    @Test
+    void theProgressIsABarWithTheTimeLeft() {
+        assertEquals("[#####---------------] 214 tests, 1,200 orders, 1 failing, 7:05 left",
+                new SuiteProgress(0.25, 214, 1_200, 1, TimeUnit.SECONDS.toNanos(425)).line());
+    }
+}

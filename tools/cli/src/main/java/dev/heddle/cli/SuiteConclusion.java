@@ -1,0 +1,63 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.report.JsonParts;
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.suite.SuiteReports;
+import dev.heddle.runner.suite.TestVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/** The end of {@code test}, and of {@code merge} for tests: the summary in words, in files and as JSON. */
+final class SuiteConclusion {
+    private SuiteConclusion() {}
+
+    /**
+     * Prints and writes the summary, and returns the exit code.
+     *
+     * @param more adds further members to the JSON
+     */
+    static int print(SuiteReports suite, Output output, boolean interrupted, UnaryOperator<Json> more) {
+        // Only a part of a run, or a build's module, can be empty.
+        boolean empty = suite.verdicts().isEmpty();
+        int exit = interrupted ? ExitCode.INTERRUPTED : empty ? ExitCode.OK : suite.exit();
+        String summary = interrupted ? "interrupted; so far " + suite.summary()
+                : empty ? "there are no tests in this part"
+                        : suite.summary() + (exit == ExitCode.USAGE ? "; nothing was checked" : "");
+        output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
+        Path page = null;
+        Path markdown = null;
+        try {
+            page = suite.writePage();
+            markdown = suite.writeMarkdown();
+            if (suite.exit() == ExitCode.VIOLATION) {
+                output.detail("all results: " + page);
+            }
+        } catch (IOException e) {
+            output.remark("cannot write the summary: " + FileErrors.words(e));
+        }
+        output.result(more.apply(JsonParts.result(exit, summary))
+                .put("seconds", Json.rounded(Launch.secondsSinceStart())).put("report", page).put("markdown", markdown)
+                .put("tests", suite.verdicts().stream().map(SuiteConclusion::json).toList()));
+        return exit;
+    }
+
+    private static Json json(TestVerdict verdict) {
+        return new Json()
+                .put("name", verdict.name())
+                .put("outcome", verdict.outcome().withoutKnowledge().id())
+                .put("known", verdict.outcome() == TestVerdict.Kind.KNOWN)
+                .put("fixed", verdict.outcome() == TestVerdict.Kind.FIXED)
+                .put("executions", verdict.executions().count())
+                .put("failures", verdict.executions().failed())
+                .put("execution", verdict.executions().firstFailed())
+                .put("schedule", verdict.files() == null ? null : verdict.files().schedule())
+                .put("report", verdict.files() == null ? null : verdict.files().page())
+                .put("message", verdict.message())
+                .put("details", verdict.explanation());
+    }
+}

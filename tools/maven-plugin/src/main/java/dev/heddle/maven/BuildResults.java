@@ -1,0 +1,68 @@
+package dev.heddle.maven;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.maven.execution.MavenSession;
+import org.eclipse.aether.SessionData;
+/** The results of the goal {@code test} in the modules of one build, and the time that is left. Thread-safe. */
+final class BuildResults {
+    private final Set<String> ended = new HashSet<>();
+    private final List<Path> folders = new ArrayList<>();
+    private long spentNanos;
+    private boolean tried;
+    private boolean checked;
+
+    /** Returns the only instance for a goal in a build. */
+    static BuildResults of(MavenSession session, String goal) {
+        SessionData data = session.getRepositorySession().getData();
+        String key = BuildResults.class.getName() + goal;
+        data.set(key, null, new BuildResults());
+        return (BuildResults) data.get(key);
+    }
+
+    /**
+     * Records a run of Heddle.
+     *
+     * @param folder the folder of its results
+     * @param hasChecked true if a test has passed or failed
+     */
+    synchronized void add(Path folder, boolean hasChecked, long nanos) {
+        folders.add(folder);
+        checked |= hasChecked;
+        spentNanos += nanos;
+    }
+
+    /**
+     * Returns the time for a module: its share of the time that earlier modules have left.
+     *
+     * @param sizes the size of the tests of each module in which the goal runs, by its id
+     */
+    synchronized long nanosFor(String module, long budgetNanos, Map<String, Long> sizes) {
+        long rest = sizes.keySet().stream().filter(other -> !ended.contains(other)).mapToLong(sizes::get).sum();
+        double share = rest == 0 ? 1 : (double) sizes.getOrDefault(module, 0L) / rest;
+        return (long) (Math.max(0, budgetNanos - spentNanos) * share);
+    }
+
+    /**
+     * Records the end of a module. Returns true if it was the last one.
+     *
+     * @param expected the number of modules in which the goal runs
+     */
+    synchronized boolean isLast(String module, boolean skipped, long expected) {
+        tried |= !skipped;
+        return ended.add(module) && ended.size() == expected;
+    }
+
+    /** Returns true if no module has checked a test, although some have tried. */
+    synchronized boolean isUnchecked() {
+        return tried && !checked;
+    }
+
+    synchronized List<Path> folders() {
+        return List.copyOf(folders);
+    }
+}

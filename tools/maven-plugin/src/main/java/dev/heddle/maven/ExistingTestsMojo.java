@@ -1,0 +1,231 @@
+package dev.heddle.maven;
+
+import dev.heddle.harness.fuzz.Durations;
+import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.probe.TestLaunch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.inject.Inject;
+import org.apache.maven.lifecycle.LifecycleExecutor;
+import org.apache.maven.plugin.BuildPluginManager;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Execute;
+import org.apache.maven.plugins.annotations.LifecyclePhase;
+import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.util.FileUtils;
+
+/** The base of the goals that run the project's existing tests. */
+abstract class ExistingTestsMojo extends HeddleMojo {
+    /** The exit codes of the command line that are no errors. */
+    private static final int PASSED = 0;
+    private static final int USAGE = 2;
+    private static final int FAILED = 10;
+    private static final int REJECTED = 13;
+
+    /** The properties of the command line that a replay does not need, or must not show. */
+    private static final Pattern NOT_REPLAYED =
+            Pattern.compile("(?i)heddle\\..*|maven\\..*|aether\\..*|(it\\.)?test|.*(password|secret|token|key).*");
+
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(java|scala|kt|groovy)");
+
+    @Inject
+    private LifecycleExecutor lifecycle;
+
+    @Inject
+    private BuildPluginManager plugins;
+
+    /** The number of orders for each test (default: 100, or no limit with a time). With 1, the order is fixed. */
+    @Parameter(property = "heddle.executions")
+    private String executions;
+
+    /** The time budget for all modules together, such as <code>10m</code>. */
+    @Parameter(property = "heddle.time")
+    private String time;
+
+    /** The part of the test classes to run, such as <code>2/8</code>. */
+    @Parameter(property = "heddle.share")
+    private String share;
+
+    /** Lists the flaky tests in <code>src/test/heddle/known-flaky.txt</code>, so that they no longer fail the build. */
+    @Parameter(property = "heddle.writeKnownFlaky", defaultValue = "false")
+    private boolean writeKnownFlaky;
+
+    /** The seed of all random choices (default: 1). */
+    @Parameter(property = "heddle.seed")
+    private String seed;
+
+    /** The time at which the clock begins, such as <code>2028-02-29</code> or <code>2028-02-29T23:59:30Z</code>. */
+    @Parameter(property = "heddle.beginsAt")
+    private String beginsAt;
+
+    /** The number of workers (default: all cores). */
+    @Parameter(property = "heddle.jobs")
+    private String jobs;
+
+    /** A saved order to replay and explain, instead of a search. */
+    @Parameter(property = "heddle.schedule")
+    private String schedule;
+
+    /** Returns the goals that run the tests, by the keys of their plugins. */
+    abstract Map<String, String> runners();
+
+    @Override
+    final void run() throws IOException, MojoExecutionException, MojoFailureException {
+        // Plugins such as JaCoCo's set their properties in the copy of the project that has compiled the tests.
+        project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
+        List<ResultJson> results = new ArrayList<>();
+        if (schedule != null && !isOfThisModule(Path.of(schedule))) {
+            getLog().info("the schedule belongs to another module");
+        } else {
+            List<TestRunner> runners = TestRunner.of(project(), runners());
+            for (int i = 0; i < runners.size() && (schedule == null || results.isEmpty()); i++) {
+                Path folder = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
+                run(runners.get(i), folder, runners.size() - i).ifPresent(results::add);
+            }
+        }
+        // A goal that is bound to a phase fails at once, so that a module with a flaky test is not installed.
+        if (!calledDirectly() || modules().size() == 1 || schedule != null) {
+            for (ResultJson result : results) {
+                requirePassed(result);
+            }
+        }
+        end(false);
+    }
+
+    /**
+     * Runs the tests of one execution of a plugin. Returns empty if it has none.
+     *
+     * @param remaining the number of executions that share the module's remaining time
+     */
+    private Optional<ResultJson> run(TestRunner runner, Path folder, int remaining)
+            throws IOException, MojoExecutionException {
+        long startNanos = WallClock.nanos();
+        getLog().info("asking " + runner.name() + " for its tests and their settings; it runs none of them");
+        Path temporary = Files.createTempDirectory(Files.createDirectories(base().resolve(out())), "probe-");
+        try {
+            TestLaunch launch = runner.probe(session(), lifecycle, plugins, temporary).orElse(null);
+            if (launch != null && !launch.unsupported().isEmpty()) {
+                getLog().warn("not checked, because they belong to no class: " + Quantity.of(
+                        launch.unsupported().size(), "test") + ", such as '" + launch.unsupported().get(0) + "'");
+            }
+            if (launch == null || launch.tests().isEmpty()) {
+                getLog().info("there are no tests");
+                return Optional.empty();
+            }
+            Path selected = Files.write(temporary.resolve("tests"), launch.tests());
+            ResultJson result = heddle(options(launch, folder).put("--selected", selected)
+                    .put("--time", timeLeft(remaining)), launch, "-Dheddle.replay=" + replayCommand());
+            int exit = (int) result.number("exit");
+            if (!List.of(PASSED, FAILED, REJECTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
+                throw new MojoExecutionException(result.text("message"));
+            }
+            getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
+            results().add(folder, exit != USAGE && (share != null || result.objects("tests").stream()
+                    .anyMatch(verdict -> !verdict.text("outcome").matches("rejected|skipped"))),
+                    WallClock.nanos() - startNanos);
+            return Optional.of(result);
+        } finally {
+            FileUtils.deleteDirectory(temporary.toFile());
+        }
+    }
+
+    private Options options(TestLaunch launch, Path folder) {
+        boolean relative = modules().size() == 1 && Path.of(launch.folder()).equals(base());
+        Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
+        return new Options("test").put("--executions", executions).put("--seed", seed).put("--jobs", jobs)
+                .put("--schedule", schedule == null ? null : shown.apply(Path.of(schedule)))
+                .put("--begins-at", schedule == null ? beginsAt : null).put("--share", schedule == null ? share : null)
+                .add(writeKnownFlaky ? List.of("--write-known-flaky") : List.of())
+                .put("--corpus", shown.apply(corpus())).put("--reports", reports()).put("--out", shown.apply(folder));
+    }
+
+    /** Returns this module's share of the time, or null. A module gets more if it has more files of tests. */
+    private String timeLeft(int remaining) throws IOException, MojoExecutionException {
+        if (time == null) {
+            return null;
+        }
+        long budgetNanos = Durations.nanos(time).orElseThrow(
+                () -> new MojoExecutionException("invalid duration '" + time + "' for heddle.time; " + Durations.FORM));
+        Map<String, Long> sizes = new HashMap<>();
+        for (MavenProject module : modules()) {
+            Path tests = Path.of(module.getBuild().getTestSourceDirectory()).getParent();
+            try (Stream<Path> files = Files.isDirectory(tests) ? Files.walk(tests) : Stream.of()) {
+                sizes.put(module.getId(), files.filter(file -> SOURCE.matcher(file.toString()).matches()).count());
+            }
+        }
+        sizes.merge(project().getId(), 1L, Math::max);
+        long nanos = results().nanosFor(project().getId(), budgetNanos, sizes) / remaining;
+        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) + "ms";
+    }
+
+    /** Returns the command that replays a schedule, up to the name of its file. */
+    private String replayCommand() {
+        List<String> profiles = session().getRequest().getActiveProfiles();
+        Properties given = session().getUserProperties();
+        return "mvn " + goal() + (profiles.isEmpty() ? "" : " -P" + String.join(",", profiles))
+                + given.stringPropertyNames().stream().sorted().filter(NOT_REPLAYED.asMatchPredicate().negate())
+                        .map(name -> " -D" + name + "=" + given.getProperty(name))
+                        .map(word -> word.lastIndexOf(' ') > 0 ? " '" + word.strip() + "'" : word)
+                        .collect(Collectors.joining())
+                + " -Dheddle.schedule=";
+    }
+
+    /** Returns true if a schedule is in this module. A file in no module counts for all, so that it is reported. */
+    private boolean isOfThisModule(Path file) {
+        return modules().stream().map(module -> module.getBasedir().toPath())
+                .filter(folder -> folder.resolve(file).startsWith(folder) && Files.exists(folder.resolve(file)))
+                .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(true);
+    }
+
+    private static void requirePassed(ResultJson result) throws MojoFailureException {
+        if (result.number("exit") == FAILED) {
+            throw new MojoFailureException(result.text("message") + "; see above, and " + result.text("report"));
+        }
+    }
+
+    private BuildResults results() {
+        return BuildResults.of(session(), goalName());
+    }
+
+    @Override
+    final void skipped() throws IOException, MojoFailureException {
+        end(true);
+    }
+
+    /** Ends the goal in this module. The last module sums up the whole build. */
+    private void end(boolean skipped) throws IOException, MojoFailureException {
+        if (!results().isLast(project().getId(), skipped, modulesWithGoal())) {
+            return;
+        } else if (results().isUnchecked()) {
+            throw new MojoFailureException("no test was checked: all were rejected or skipped, or there are none; see"
+                    + " above, or leave the goal out with -Dheddle.skip");
+        }
+        if (modules().size() > 1 && schedule == null && !results().folders().isEmpty()) {
+            Path folder = Path.of(session().getExecutionRootDirectory(), "target", "heddle", goalName() + "-summary");
+            ResultJson all = heddle(new Options("merge", "--partial").put("--out", folder)
+                    .add(results().folders().stream().map(Path::toString).toList()));
+            getLog().info("all modules: " + all.text("message") + "; as Markdown in " + all.text("markdown"));
+            requirePassed(all);
+        }
+    }
+}

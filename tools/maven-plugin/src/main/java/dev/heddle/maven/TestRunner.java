@@ -1,0 +1,108 @@
+package dev.heddle.maven;
+
+import dev.heddle.jvm.agent.AgentJar;
+import dev.heddle.probe.Probe;
+import dev.heddle.probe.TestLaunch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.lifecycle.LifecycleExecutor;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.plugin.BuildPluginManager;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugin.PluginParameterExpressionEvaluator;
+import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.component.configurator.expression.ExpressionEvaluationException;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+/**
+ * One execution of a plugin that runs the project's tests, such as Surefire. Heddle lets the plugin start its JVM with
+ * the {@link Probe}, to learn which tests it runs and how.
+ *
+ * @param id the id of the execution in the POM
+ */
+record TestRunner(Plugin plugin, String goal, String id) {
+    static final Map<String, String> UNIT_TESTS = Map.of(
+            "org.apache.maven.plugins:maven-surefire-plugin", "test", "org.scalatest:scalatest-maven-plugin", "test");
+    static final Map<String, String> INTEGRATION_TESTS =
+            Map.of("org.apache.maven.plugins:maven-failsafe-plugin", "integration-test");
+
+    /** The settings for one JVM that runs no test. A plugin gets those that it knows. */
+    private static final Map<String, String> FOR_PROBE = Map.of(
+            "forkCount", "1", "reuseForks", "true", "forkMode", "once", "useModulePath", "false",
+            "failIfNoTests", "false", "failIfNoSpecifiedTests", "false", "printSummary", "false",
+            "disableXmlReport", "true", "testFailureIgnore", "false");
+
+    /** The parameters that name the files of the plugin's own results, which must stay as they are. */
+    private static final List<String> RESULT_FILES = List.of("reportsDirectory", "summaryFile");
+
+    /** @param goals the goals that run tests, by the keys of their plugins */
+    static List<TestRunner> of(MavenProject project, Map<String, String> goals) {
+        List<TestRunner> runners = new ArrayList<>();
+        for (Plugin plugin : project.getBuildPlugins()) {
+            String goal = goals.get(plugin.getKey());
+            plugin.getExecutions().stream()
+                    .filter(execution -> execution.getGoals().contains(goal) && isBound(execution.getPhase()))
+                    .forEach(execution -> runners.add(new TestRunner(plugin, goal, execution.getId())));
+        }
+        return runners;
+    }
+
+    /** Returns false for the usual ways to switch an execution off. */
+    private static boolean isBound(String phase) {
+        return phase == null || !List.of("", "none", "never").contains(phase);
+    }
+
+    String name() {
+        return plugin.getArtifactId() + " (" + id + ")";
+    }
+
+    /**
+     * Runs the plugin with the probe.
+     *
+     * @param folder an empty folder for temporary files
+     * @return empty if the plugin runs no tests
+     */
+    Optional<TestLaunch> probe(MavenSession session, LifecycleExecutor lifecycle, BuildPluginManager plugins,
+            Path folder)
+            throws IOException, MojoExecutionException {
+        Path result = folder.resolve("launch");
+        String agent = AgentJar.flag(folder.resolve("probe.jar"), Probe.class) + "=" + result;
+        try {
+            MojoExecution execution = lifecycle.calculateExecutionPlan(
+                    session, plugin.getKey() + ":" + plugin.getVersion() + ":" + goal + "@" + id).getMojoExecutions()
+                    .get(0);
+            FOR_PROBE.forEach((name, value) -> configure(execution, name, value));
+            RESULT_FILES.forEach(name -> configure(execution, name, folder.resolve(name).toString()));
+            configure(execution, "argLine", (argLine(session, execution) + " \"" + agent + "\"").strip());
+            plugins.executeMojo(session, execution);
+        } catch (Exception e) {
+            throw new MojoExecutionException(name() + " could not list its tests; see above. It needs Java 17 or newer"
+                    + " for that: " + e.getMessage(), e);
+        }
+        return Files.exists(result) ? Optional.of(TestLaunch.read(result)) : Optional.empty();
+    }
+
+    private static String argLine(MavenSession session, MojoExecution execution) throws ExpressionEvaluationException {
+        Xpp3Dom given = execution.getConfiguration().getChild("argLine");
+        return Objects.toString(given == null || given.getValue() == null
+                ? null
+                : new PluginParameterExpressionEvaluator(session, execution).evaluate(given.getValue()), "");
+    }
+
+    private static void configure(MojoExecution execution, String name, String value) {
+        Xpp3Dom configuration = execution.getConfiguration();
+        if (execution.getMojoDescriptor().getParameterMap().containsKey(name)) {
+            if (configuration.getChild(name) == null) {
+                configuration.addChild(new Xpp3Dom(name));
+            }
+            configuration.getChild(name).setValue(value);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.heddle.maven;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BuildResultsTest {
+    private final BuildResults results = new BuildResults();
+
+    @Test
+    void aBuildIsUncheckedIfNoModuleHasCheckedATest() {
+        assertFalse(results.isLast("model", false, 2));
+        assertTrue(results.isLast("service", true, 2));
+        assertTrue(results.isUnchecked());
+    }
+
+    @Test
+    void oneModuleWithATestIsEnough() {
+        results.add(Path.of("model"), true, 1);
+        results.isLast("model", false, 2);
+        results.isLast("service", false, 2);
+        assertFalse(results.isUnchecked());
+    }
+
+    @Test
+    void aBuildMaySkipTheGoal() {
+        assertTrue(results.isLast("model", true, 1));
+        assertFalse(results.isUnchecked());
+    }
+
+    @Test
+    void aModuleGetsItsShareOfTheTimeThatIsLeft() {
+        Map<String, Long> sizes = Map.of("model", 2L, "service", 6L, "web", 2L);
+        assertEquals(200, results.nanosFor("model", 1000, sizes));
+        results.add(Path.of("model"), true, 40);
+        results.isLast("model", false, 3);
+        assertEquals(720, results.nanosFor("service", 1000, sizes));
+    }
+}
