@@ -2,8 +2,8 @@
 def log = new File(basedir, 'build.log').text
 assert log.contains('flaky: com.example.FuturesTest#racy fails in')
 assert log.contains('It passes if')
-assert log =~ /replay it with: mvn dev.heddle:heddle-maven-plugin:\S+:test -Dheddle.schedule=target.heddle.test/
-assert log.contains('2 tests, 30 orders each: 1 flaky, 1 passed')
+assert log =~ /replay it with: mvn dev.heddle:heddle-maven-plugin:\S+:test .*-Dstage=ci .*-Dheddle.schedule=target.heddle.test/
+assert log.contains('3 tests, 30 orders each: 1 flaky, 2 passed')
 assert new File(basedir, 'target/heddle-reports/TEST-com.example.FuturesTest.xml').text.contains('failures="1"')
 assert log.contains('no test was checked: all were rejected or skipped')
 return true

@@ -161,6 +161,7 @@ class SuiteRunTest {
         Map<String, TestVerdict> verdicts = test("Failures", 1, RunControl.NONE);
         assertSays("AssertionError: the sum is wrong", verdicts.get("asserts"));
         assertSays("It does not pass on the plain runtime either.", verdicts.get("asserts"));
+        assertFalse(String.join("", verdicts.get("asserts").lines()).contains("reflect"));
         assertSays("caused by IllegalStateException: the setting 'port' is missing", verdicts.get("hasACause"));
     }
 

@@ -44,7 +44,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     /** The properties of the command line that a replay does not need, or must not show. */
     private static final Pattern NOT_REPLAYED =
-            Pattern.compile("(?i)heddle\\..*|maven\\..*|aether\\..*|(it\\.)?test|.*(password|secret|token|key).*");
+            Pattern.compile("(?i)(heddle|maven|aether|style)\\..*|(it\\.)?test|.*(password|secret|token|key).*");
 
     private static final Pattern SOURCE = Pattern.compile(".*\\.(java|scala|kt|groovy)");
 

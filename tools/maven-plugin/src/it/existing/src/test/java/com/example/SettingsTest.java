@@ -1,0 +1,23 @@
+package com.example;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class SettingsTest {
+    @Test
+    void hasTheSettingsOfSurefire() {
+        assertEquals("north", System.getenv("SUITE_REGION"));
+        assertEquals("ci", System.getProperty("stage"));
+        assertNotNull(System.getProperty("basedir"));
+    }
+
+    @Test
+    @Tag("database")
+    void isExcluded() {
+        fail("the build excludes this group");
+    }
+}
