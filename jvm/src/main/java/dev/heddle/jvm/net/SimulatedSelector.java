@@ -9,8 +9,10 @@ import java.nio.channels.spi.AbstractSelectableChannel;
 import java.nio.channels.spi.AbstractSelectionKey;
 import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +48,7 @@ final class SimulatedSelector extends AbstractSelector {
     @Override
     public Set<SelectionKey> keys() {
         requireOpen();
-        return Collections.unmodifiableSet(new LinkedHashSet<>(keys));
+        return Collections.unmodifiableSet(new KeyView());
     }
 
     @Override
@@ -62,6 +64,9 @@ final class SimulatedSelector extends AbstractSelector {
 
     @Override
     public int select(long timeoutMillis) {
+        if (timeoutMillis < 0) {
+            throw new IllegalArgumentException("Negative timeout");
+        }
         return selectWithin(timeoutMillis == 0 ? WaitQueue.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
 
@@ -73,6 +78,7 @@ final class SimulatedSelector extends AbstractSelector {
     private int selectWithin(long nanos) {
         requireOpen();
         removeCancelled();
+        keys.forEach(key -> key.polled = key.interest);
         waiting.await(() -> woken || keys.stream().anyMatch(key -> key.pendingOps() != 0), nanos);
         woken = false;
         removeCancelled();
@@ -119,10 +125,26 @@ final class SimulatedSelector extends AbstractSelector {
         wakeup();
     }
 
+    /** A view of the keys that can be iterated while keys are added and removed. */
+    private final class KeyView extends AbstractSet<SelectionKey> {
+
+        @Override
+        public Iterator<SelectionKey> iterator() {
+            return List.<SelectionKey>copyOf(keys).iterator();
+        }
+
+        @Override
+        public int size() {
+            return keys.size();
+        }
+    }
+
     private final class Key extends AbstractSelectionKey {
 
         private final SelectableChannel channel;
         private int interest;
+        /** The operations of interest when the last selection began. Later changes affect only the next one. */
+        private int polled;
         private int ready;
 
         Key(SelectableChannel channel, int interest) {
@@ -132,7 +154,7 @@ final class SimulatedSelector extends AbstractSelector {
 
         /** Returns the operations of interest that would not wait now. */
         int pendingOps() {
-            return isValid() ? interest & ((Selectable) channel).readyOps() : 0;
+            return isValid() ? polled & interest & ((Selectable) channel).readyOps() : 0;
         }
 
         @Override
@@ -154,6 +176,9 @@ final class SimulatedSelector extends AbstractSelector {
         @Override
         public SelectionKey interestOps(int operations) {
             requireValid();
+            if ((operations & ~channel.validOps()) != 0) {
+                throw new IllegalArgumentException();
+            }
             interest = operations;
             return this;
         }
