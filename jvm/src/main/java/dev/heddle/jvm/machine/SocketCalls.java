@@ -46,9 +46,14 @@ public final class SocketCalls {
         return SOCKETS;
     }
 
-    @Intercept.Read({"java.net.Socket.factory", "java.net.ServerSocket.factory"})
+    @Intercept.Read("java.net.Socket.factory")
     public static SocketImplFactory socketFactory(SocketImplFactory real) {
         return Instructions.isSimulated() ? SOCKETS : real;
+    }
+
+    @Intercept.Read("java.net.ServerSocket.factory")
+    public static SocketImplFactory serverSocketFactory(SocketImplFactory real) {
+        return Instructions.isSimulated() ? SOCKETS::createServerSocketImpl : real;
     }
 
     /** Keeps the connections of {@code HttpURLConnection} out of the JDK's pool, which all processes would share. */

@@ -4,25 +4,52 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
+import java.net.SocketOption;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.AlreadyBoundException;
+import java.nio.channels.AlreadyConnectedException;
+import java.nio.channels.NotYetBoundException;
+import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnresolvedAddressException;
 
-/** The view of a simulated channel as a {@link Socket}, through which libraries set options and read addresses. */
+/** The view of a simulated channel as a {@link Socket}. Its operations can be interrupted, like the channel's. */
 final class ChannelSocket extends Socket {
 
     private final SimulatedSocketChannel channel;
-    private final SimulatedSocketImpl streams;
+    private final SocketState state;
 
-    ChannelSocket(SimulatedSocketChannel channel) throws SocketException {
-        this(channel, new SimulatedSocketImpl(channel.state()));
+    /** An operation of a channel. */
+    interface Operation<T> {
+        T run() throws IOException;
     }
 
-    private ChannelSocket(SimulatedSocketChannel channel, SimulatedSocketImpl streams) throws SocketException {
-        super(streams);
+    ChannelSocket(SimulatedSocketChannel channel) throws SocketException {
+        super(new SimulatedSocketImpl(channel.state()));
         this.channel = channel;
-        this.streams = streams;
+        state = channel.state();
+    }
+
+    /** Runs an operation, and replaces the unchecked exceptions of channels by those that sockets throw. */
+    static <T> T translated(Operation<T> operation) throws IOException {
+        try {
+            return operation.run();
+        } catch (AlreadyBoundException e) {
+            throw new SocketException("Already bound");
+        } catch (AlreadyConnectedException e) {
+            throw new SocketException("Already connected");
+        } catch (NotYetBoundException e) {
+            throw new SocketException("Socket is not bound yet");
+        } catch (NotYetConnectedException e) {
+            throw new SocketException("Socket is not connected");
+        } catch (UnresolvedAddressException e) {
+            throw new SocketException("Unresolved address");
+        }
     }
 
     @Override
@@ -31,19 +58,27 @@ final class ChannelSocket extends Socket {
     }
 
     @Override
+    public void bind(SocketAddress local) throws IOException {
+        translated(() -> channel.bind(local));
+    }
+
+    @Override
     public void connect(SocketAddress address, int timeoutMillis) throws IOException {
-        streams.connect(address, timeoutMillis);
-        channel.finishConnect();
+        if (address instanceof InetSocketAddress remote && remote.isUnresolved()) {
+            throw new UnknownHostException(remote.getHostName());
+        }
+        channel.requireBlocking();
+        translated(() -> channel.connect(address, timeoutMillis));
     }
 
     @Override
     public boolean isBound() {
-        return channel.getLocalAddress() != null;
+        return state.local() != null;
     }
 
     @Override
     public boolean isConnected() {
-        return channel.state().connection != null && channel.state().connection.isEstablished();
+        return channel.isConnected();
     }
 
     @Override
@@ -53,52 +88,92 @@ final class ChannelSocket extends Socket {
 
     @Override
     public InetAddress getInetAddress() {
-        return isConnected() ? streams.getInetAddress() : null;
+        return state.connection == null ? null : state.connection.remote.getAddress();
     }
 
     @Override
     public int getPort() {
-        return streams.getPort();
+        return state.connection == null ? 0 : state.connection.remote.getPort();
     }
 
     @Override
-    public InetAddress getLocalAddress() {
-        return isBound() ? channel.state().local().getAddress() : super.getLocalAddress();
-    }
-
-    @Override
-    public int getLocalPort() {
-        return streams.getLocalPort();
+    public SocketAddress getRemoteSocketAddress() {
+        return state.connection == null ? null : state.connection.remote;
     }
 
     @Override
     public SocketAddress getLocalSocketAddress() {
-        return channel.getLocalAddress();
+        return state.local();
     }
 
     @Override
-    public InputStream getInputStream() {
-        return streams.getInputStream();
+    public InputStream getInputStream() throws IOException {
+        requireUsable(isInputShutdown(), "input");
+        return new SocketStreams.Input(this) {
+            @Override
+            int read(ByteBuffer into) throws IOException {
+                channel.connection();
+                channel.requireBlocking();
+                return channel.read(into, getSoTimeout());
+            }
+
+            @Override
+            public int available() throws IOException {
+                return channel.connection().available();
+            }
+        };
     }
 
     @Override
-    public OutputStream getOutputStream() {
-        return streams.getOutputStream();
+    public OutputStream getOutputStream() throws IOException {
+        requireUsable(isOutputShutdown(), "output");
+        return new SocketStreams.Output(this) {
+            @Override
+            void write(ByteBuffer from) throws IOException {
+                channel.connection();
+                channel.requireBlocking();
+                channel.write(from);
+            }
+        };
+    }
+
+    private void requireUsable(boolean shutDown, String direction) throws SocketException {
+        if (!isConnected()) {
+            throw new SocketException(isClosed() ? "Socket is closed" : "Socket is not connected");
+        } else if (shutDown) {
+            throw new SocketException("Socket " + direction + " is shutdown");
+        }
     }
 
     @Override
     public void shutdownInput() throws IOException {
-        channel.shutdownInput();
+        translated(channel::shutdownInput);
     }
 
     @Override
     public void shutdownOutput() throws IOException {
-        channel.shutdownOutput();
+        translated(channel::shutdownOutput);
+    }
+
+    @Override
+    public boolean isInputShutdown() {
+        return state.connection != null && state.connection.isInputShutDown();
     }
 
     @Override
     public boolean isOutputShutdown() {
-        return isConnected() && channel.state().connection.hasOutputEnded();
+        return state.connection != null && state.connection.isOutputShutDown();
+    }
+
+    @Override
+    public <T> Socket setOption(SocketOption<T> name, T value) throws IOException {
+        channel.setOption(name, value);
+        return this;
+    }
+
+    @Override
+    public <T> T getOption(SocketOption<T> name) throws IOException {
+        return channel.getOption(name);
     }
 
     @Override

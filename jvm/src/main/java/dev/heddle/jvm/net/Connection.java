@@ -42,10 +42,14 @@ public final class Connection {
     /** The number of bytes that the peer has written and this end has not read. */
     private int unread;
     private boolean established;
+    /** True once the end of the peer's data has arrived. */
     private boolean inputEnded;
-    private boolean outputEnded;
+    private boolean inputShutDown;
+    private boolean outputShutDown;
     private boolean closed;
     private boolean reset;
+    /** True once a read or a write has failed because of the reset. */
+    private boolean resetReported;
 
     /** The addresses of a connection, as one end sees them. */
     record Addresses(InetSocketAddress local, InetSocketAddress remote) {}
@@ -126,24 +130,39 @@ public final class Connection {
 
     /** Returns true if {@link #read} would return something other than 0, or throw. */
     boolean isReadable() {
-        return !received.isEmpty() || inputEnded || reset || closed;
+        return !received.isEmpty() || inputEnded || inputShutDown || isOver();
     }
 
     /** Returns true if {@link #write} would write something, or throw. */
     boolean isWritable() {
-        return established && peer.unread < WINDOW_BYTES || reset || closed;
+        return established && peer.unread < WINDOW_BYTES || outputShutDown || isOver();
+    }
+
+    /** Returns true if no more bytes can pass in either direction. */
+    boolean isHungUp() {
+        return reset || outputShutDown && (inputEnded || inputShutDown);
     }
 
     /** Returns the number of bytes that can be read now. */
     int available() {
+        return inputShutDown ? 0 : receivedBytes();
+    }
+
+    private int receivedBytes() {
         return received.stream().mapToInt(ByteBuffer::remaining).sum();
     }
 
-    /** Reads the bytes that have arrived, as far as they fit. Returns their number, or -1 after the last byte. */
+    /**
+     * Reads the bytes that have arrived, as far as they fit. Returns their number, or -1 after the last byte. As on
+     * Linux, a reset affects neither the bytes nor the end of the data that arrived before it.
+     */
     int read(ByteBuffer into) throws SocketException {
-        requireUsable();
-        if (received.isEmpty()) {
-            return inputEnded ? -1 : 0;
+        requireOpen();
+        if (inputShutDown || inputEnded && received.isEmpty()) {
+            return -1;
+        } else if (reset && received.isEmpty()) {
+            resetReported = true;
+            throw new SocketException("Connection reset");
         }
         int before = into.position();
         while (into.hasRemaining() && !received.isEmpty()) {
@@ -164,7 +183,7 @@ public final class Connection {
 
     /** Removes and returns all bytes that have arrived. */
     public byte[] takeBytes() {
-        ByteBuffer all = ByteBuffer.allocate(available());
+        ByteBuffer all = ByteBuffer.allocate(receivedBytes());
         received.forEach(all::put);
         received.clear();
         unread -= all.capacity();
@@ -176,14 +195,21 @@ public final class Connection {
         return inputEnded && !reset;
     }
 
-    boolean hasOutputEnded() {
-        return outputEnded;
+    boolean isInputShutDown() {
+        return inputShutDown;
+    }
+
+    boolean isOutputShutDown() {
+        return outputShutDown;
     }
 
     /** Writes as many bytes as the other end has room for, and returns their number. */
     int write(ByteBuffer from) throws SocketException {
-        requireUsable();
-        if (outputEnded) {
+        requireOpen();
+        if (reset && !resetReported && !inputEnded) {
+            resetReported = true;
+            throw new SocketException("Connection reset by peer");
+        } else if (reset || outputShutDown) {
             throw new SocketException("Broken pipe");
         }
         byte[] data = new byte[Math.min(from.remaining(), Math.max(0, WINDOW_BYTES - peer.unread))];
@@ -194,7 +220,7 @@ public final class Connection {
 
     /** Writes bytes even if the other end has no room for them. Does nothing if the connection has ended. */
     public void writeAll(byte[] data) {
-        if (data.length > 0 && established && !reset && !outputEnded) {
+        if (data.length > 0 && established && !isOver() && !outputShutDown) {
             peer.unread += data.length;
             send(Segment.Kind.DATA, data, () -> peer.receive(data));
         }
@@ -203,28 +229,33 @@ public final class Connection {
     private void receive(byte[] data) {
         if (closed) {
             abort();
-        } else {
+        } else if (!reset && data.length > 0) {
             change(() -> received.add(ByteBuffer.wrap(data)));
         }
     }
 
-    private void requireUsable() throws SocketException {
-        if (closed || reset) {
-            throw new SocketException(closed ? "Socket closed" : "Connection reset");
+    private void requireOpen() throws SocketException {
+        if (closed) {
+            throw new SocketException("Socket closed");
         }
     }
 
-    /** Discards the bytes that have arrived, and makes reads report the end of the data instead of waiting. */
-    void endInput() {
-        takeBytes();
-        change(() -> inputEnded = true);
+    /** Makes all reads report the end of the data, even if more bytes have arrived. */
+    void shutDownInput() {
+        change(() -> inputShutDown = true);
     }
 
     /** Tells the other end that no more bytes follow. That end can go on writing. */
-    void endOutput() {
-        if (!outputEnded && !reset) {
-            outputEnded = true;
-            send(Segment.Kind.CLOSE, NO_DATA, () -> peer.change(() -> peer.inputEnded = true));
+    void shutDownOutput() {
+        if (!outputShutDown) {
+            change(() -> outputShutDown = true);
+            sendEnd();
+        }
+    }
+
+    private void sendEnd() {
+        if (!reset) {
+            send(Segment.Kind.CLOSE, NO_DATA, () -> peer.change(() -> peer.inputEnded = !peer.reset));
         }
     }
 
@@ -235,7 +266,9 @@ public final class Connection {
             if (established) {
                 // Discard unread bytes, so that a blocked writer wakes up. Its next write resets the connection.
                 takeBytes();
-                endOutput();
+                if (!outputShutDown) {
+                    sendEnd();
+                }
                 peer.onChange.run();
             } else {
                 abort();

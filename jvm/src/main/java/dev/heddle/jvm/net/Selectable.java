@@ -1,14 +1,19 @@
 package dev.heddle.jvm.net;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.AlreadyBoundException;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.Channel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.IllegalBlockingModeException;
 import java.nio.channels.SelectionKey;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.function.BooleanSupplier;
 
-/** A simulated channel, as a selector sees it. */
+/** A simulated channel: its state as a selector sees it, and the rules that both kinds of channel follow. */
 interface Selectable extends Channel {
 
     SocketState state();
@@ -18,15 +23,48 @@ interface Selectable extends Channel {
 
     boolean isBlocking();
 
-    /** Throws if the channel is closed. In blocking mode, waits until a condition holds. */
-    default void awaitIfBlocking(BooleanSupplier condition) throws IOException {
+    /** Returns the state, or throws if the channel is closed. */
+    default SocketState openState() throws ClosedChannelException {
         if (!isOpen()) {
             throw new ClosedChannelException();
-        } else if (isBlocking() && !state().await(condition, WaitQueue.FOREVER)) {
+        }
+        return state();
+    }
+
+    default void requireBlocking() {
+        if (!isBlocking()) {
+            throw new IllegalBlockingModeException();
+        }
+    }
+
+    /** Binds the channel to an address, or to any free port if the address is null. */
+    default void bindOnce(SocketAddress local) throws IOException {
+        if (openState().local() != null) {
+            throw new AlreadyBoundException();
+        } else if (local instanceof InetSocketAddress address && address.isUnresolved()) {
+            throw new UnresolvedAddressException();
+        }
+        state().bind(local);
+    }
+
+    /**
+     * Throws if the channel is closed. In blocking mode, waits until a condition holds, and closes the channel if the
+     * thread is interrupted. Returns false if the time is over first.
+     *
+     * @param timeoutMillis 0 for no timeout
+     */
+    default boolean awaitIfBlocking(BooleanSupplier condition, int timeoutMillis) throws IOException {
+        SocketState state = openState();
+        if (!isBlocking()) {
+            return true;
+        }
+        boolean holds = state.await(condition, timeoutMillis);
+        if (Thread.currentThread().isInterrupted()) {
             close();
             throw new ClosedByInterruptException();
         } else if (!isOpen()) {
             throw new AsynchronousCloseException();
         }
+        return holds;
     }
 }

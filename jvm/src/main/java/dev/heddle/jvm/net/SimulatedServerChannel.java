@@ -1,10 +1,14 @@
 package dev.heddle.jvm.net;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketOption;
+import java.net.SocketTimeoutException;
+import java.nio.channels.IllegalBlockingModeException;
+import java.nio.channels.NotYetBoundException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -29,17 +33,26 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
 
     @Override
     public ServerSocketChannel bind(SocketAddress local, int backlog) throws IOException {
-        socket().bind(local, backlog);
+        bindOnce(local);
+        state.listen();
         return this;
     }
 
     @Override
     public SocketChannel accept() throws IOException {
-        awaitIfBlocking(state::canAccept);
-        if (!state.canAccept()) {
+        return accept(0);
+    }
+
+    /** @param timeoutMillis 0 for no timeout */
+    private SocketChannel accept(int timeoutMillis) throws IOException {
+        if (openState().local() == null) {
+            throw new NotYetBoundException();
+        } else if (!awaitIfBlocking(state::canAccept, timeoutMillis)) {
+            throw new SocketTimeoutException("Accept timed out");
+        } else if (!state.canAccept()) {
             return null;
         }
-        SocketState accepted = new SocketState(state.host);
+        SocketState accepted = new SocketState(state.host, false);
         state.accept(accepted);
         return new SimulatedSocketChannel(provider(), accepted);
     }
@@ -51,24 +64,24 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
     }
 
     @Override
-    public <T> ServerSocketChannel setOption(SocketOption<T> name, T value) {
-        state.options.put(name, value);
+    public <T> ServerSocketChannel setOption(SocketOption<T> name, T value) throws IOException {
+        openState().options.set(name, value);
         return this;
     }
 
     @Override
-    public <T> T getOption(SocketOption<T> name) {
-        return name.type().cast(state.options.get(name));
+    public <T> T getOption(SocketOption<T> name) throws IOException {
+        return openState().options.get(name);
     }
 
     @Override
     public Set<SocketOption<?>> supportedOptions() {
-        return Set.copyOf(state.options.keySet());
+        return state.options.supported();
     }
 
     @Override
-    public SocketAddress getLocalAddress() {
-        return state.local();
+    public SocketAddress getLocalAddress() throws IOException {
+        return openState().local();
     }
 
     @Override
@@ -99,8 +112,28 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
         }
 
         @Override
+        public void bind(SocketAddress local, int backlog) throws IOException {
+            ChannelSocket.translated(() -> SimulatedServerChannel.this.bind(local, backlog));
+        }
+
+        @Override
+        public boolean isBound() {
+            return state.local() != null;
+        }
+
+        @Override
+        public InetAddress getInetAddress() {
+            return isBound() ? state.local().getAddress() : null;
+        }
+
+        @Override
         public Socket accept() throws IOException {
-            return SimulatedServerChannel.this.accept().socket();
+            int timeoutMillis = isOpen() ? getSoTimeout() : 0;
+            SocketChannel accepted = ChannelSocket.translated(() -> SimulatedServerChannel.this.accept(timeoutMillis));
+            if (accepted == null) {
+                throw new IllegalBlockingModeException();
+            }
+            return accepted.socket();
         }
 
         @Override

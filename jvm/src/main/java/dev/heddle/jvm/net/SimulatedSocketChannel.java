@@ -7,8 +7,10 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AlreadyConnectedException;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ConnectionPendingException;
 import java.nio.channels.NoConnectionPendingException;
@@ -37,8 +39,11 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
     @Override
     public int readyOps() {
         Connection connection = state.connection;
-        if (!connected) {
-            return connection != null && connection.isSettled() ? SelectionKey.OP_CONNECT : 0;
+        if (connection == null || connection.isHungUp()) {
+            // Linux reports a hang-up in both cases, and the JDK then selects the channel for all operations.
+            return validOps();
+        } else if (!connected) {
+            return connection.isSettled() ? SelectionKey.OP_CONNECT : 0;
         }
         return (connection.isReadable() ? SelectionKey.OP_READ : 0)
                 | (connection.isWritable() ? SelectionKey.OP_WRITE : 0);
@@ -46,28 +51,41 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
     @Override
     public SocketChannel bind(SocketAddress local) throws IOException {
-        state.bind(local);
+        if (isConnectionPending()) {
+            throw new ConnectionPendingException();
+        }
+        bindOnce(local);
         return this;
     }
 
     @Override
     public boolean connect(SocketAddress remote) throws IOException {
+        return connect(remote, 0);
+    }
+
+    /** @param timeoutMillis 0 for no timeout */
+    boolean connect(SocketAddress remote, int timeoutMillis) throws IOException {
         if (((InetSocketAddress) remote).isUnresolved()) {
             throw new UnresolvedAddressException();
-        } else if (state.connection != null) {
+        } else if (openState().connection != null) {
             throw connected ? new AlreadyConnectedException() : new ConnectionPendingException();
         }
         state.connect((InetSocketAddress) remote);
-        return isBlocking() && finishConnect();
+        return isBlocking() && finishConnect(timeoutMillis);
     }
 
     @Override
     public boolean finishConnect() throws IOException {
-        if (state.connection == null) {
+        return isConnected() || finishConnect(0);
+    }
+
+    private boolean finishConnect(int timeoutMillis) throws IOException {
+        if (openState().connection == null) {
             throw new NoConnectionPendingException();
-        }
-        awaitIfBlocking(state.connection::isSettled);
-        if (state.connection.isSettled()) {
+        } else if (!awaitIfBlocking(state.connection::isSettled, timeoutMillis)) {
+            close();
+            throw new SocketTimeoutException("Connect timed out");
+        } else if (state.connection.isSettled()) {
             connected = state.connection.isEstablished();
             if (!connected) {
                 close();
@@ -87,7 +105,8 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
         return state.connection != null && !connected && isOpen();
     }
 
-    private Connection connection() throws ClosedChannelException {
+    /** Returns the connection, or throws unless the channel is open and connected. */
+    Connection connection() throws ClosedChannelException {
         if (!isOpen()) {
             throw new ClosedChannelException();
         } else if (!connected) {
@@ -98,8 +117,16 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
     @Override
     public int read(ByteBuffer into) throws IOException {
-        awaitIfBlocking(connection()::isReadable);
-        return connection().read(into);
+        return read(into, 0);
+    }
+
+    /** @param timeoutMillis 0 for no timeout */
+    int read(ByteBuffer into, int timeoutMillis) throws IOException {
+        Connection connection = connection();
+        if (!awaitIfBlocking(() -> !into.hasRemaining() || connection.isReadable(), timeoutMillis)) {
+            throw new SocketTimeoutException("Read timed out");
+        }
+        return into.hasRemaining() || connection.isInputShutDown() ? connection.read(into) : 0;
     }
 
     @Override
@@ -113,12 +140,25 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
     @Override
     public int write(ByteBuffer from) throws IOException {
+        Connection connection = connection();
         int total = 0;
         do {
-            awaitIfBlocking(connection()::isWritable);
-            total += connection().write(from);
+            awaitIfBlocking(() -> !from.hasRemaining() || connection.isWritable(), 0);
+            if (connection.isOutputShutDown()) {
+                throw new AsynchronousCloseException();
+            }
+            total += from.hasRemaining() ? writeSome(from) : 0;
         } while (isBlocking() && from.hasRemaining());
         return total;
+    }
+
+    /** Writes without waiting. Unlike a socket, a channel reports failed writes as plain {@link IOException}s. */
+    private int writeSome(ByteBuffer from) throws IOException {
+        try {
+            return state.connection.write(from);
+        } catch (SocketException e) {
+            throw new IOException(e.getMessage());
+        }
     }
 
     /** Writes the buffers as one segment. */
@@ -139,19 +179,19 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
     @Override
     public SocketChannel shutdownInput() throws IOException {
-        connection().endInput();
+        connection().shutDownInput();
         return this;
     }
 
     @Override
     public SocketChannel shutdownOutput() throws IOException {
-        connection().endOutput();
+        connection().shutDownOutput();
         return this;
     }
 
     @Override
-    public SocketAddress getRemoteAddress() {
-        return state.connection == null ? null : state.connection.remote;
+    public SocketAddress getRemoteAddress() throws IOException {
+        return openState().connection == null ? null : state.connection.remote;
     }
 
     @Override
@@ -165,24 +205,24 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
     }
 
     @Override
-    public <T> SocketChannel setOption(SocketOption<T> name, T value) {
-        state.options.put(name, value);
+    public <T> SocketChannel setOption(SocketOption<T> name, T value) throws IOException {
+        openState().options.set(name, value);
         return this;
     }
 
     @Override
-    public <T> T getOption(SocketOption<T> name) {
-        return name.type().cast(state.options.get(name));
+    public <T> T getOption(SocketOption<T> name) throws IOException {
+        return openState().options.get(name);
     }
 
     @Override
     public Set<SocketOption<?>> supportedOptions() {
-        return Set.copyOf(state.options.keySet());
+        return state.options.supported();
     }
 
     @Override
-    public SocketAddress getLocalAddress() {
-        return state.local();
+    public SocketAddress getLocalAddress() throws IOException {
+        return openState().local();
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** The implementation of a {@link Socket} or a {@link ServerSocket}. */
@@ -33,6 +32,9 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     private final SocketState state;
     private int timeoutMillis;
+    /** True once a read has reported the end of the stream. Later reads do so too, even after a close. */
+    private boolean atEnd;
+    private boolean inlinesUrgentData;
 
     SimulatedSocketImpl(SocketState state) {
         this.state = state;
@@ -57,9 +59,6 @@ final class SimulatedSocketImpl extends SocketImpl {
     @Override
     protected void accept(SocketImpl into) throws IOException {
         await(state::canAccept, timeoutMillis, "Accept");
-        if (!state.canAccept()) {
-            throw new SocketException("Socket closed");
-        }
         state.accept(((SimulatedSocketImpl) into).state);
     }
 
@@ -84,16 +83,17 @@ final class SimulatedSocketImpl extends SocketImpl {
         state.requireEstablished();
     }
 
-    /** Waits like a real socket, which ignores interrupts. A timeout of 0 stands for none. */
-    private void await(BooleanSupplier condition, int millis, String operation) throws SocketTimeoutException {
+    /** Waits like a real socket, which ignores interrupts, and throws if it is closed. A timeout of 0 is none. */
+    private void await(BooleanSupplier condition, int millis, String operation) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
-            while (!state.await(condition, millis == 0 ? WaitQueue.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis))) {
+            while (!state.await(condition, millis)) {
                 if (!Thread.interrupted()) {
                     throw new SocketTimeoutException(operation + " timed out");
                 }
                 interrupted = true;
             }
+            state.requireOpen();
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -103,21 +103,20 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected InputStream getInputStream() {
-        return new InputStream() {
+        return new SocketStreams.Input(this::close) {
             @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            int read(ByteBuffer into) throws IOException {
+                if (atEnd) {
+                    return -1;
+                }
+                await(state.connection::isReadable, timeoutMillis, "Read");
+                int count = state.connection.read(into);
+                atEnd = count < 0;
+                return count;
             }
 
             @Override
-            public int read(byte[] bytes, int offset, int length) throws IOException {
-                await(() -> length == 0 || state.connection.isReadable(), timeoutMillis, "Read");
-                return state.connection.read(ByteBuffer.wrap(bytes, offset, length));
-            }
-
-            @Override
-            public int available() {
+            public int available() throws IOException {
                 return SimulatedSocketImpl.this.available();
             }
         };
@@ -125,35 +124,31 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected OutputStream getOutputStream() {
-        return new OutputStream() {
+        return new SocketStreams.Output(this::close) {
             @Override
-            public void write(int value) throws IOException {
-                write(new byte[] {(byte) value});
-            }
-
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (ByteBuffer left = ByteBuffer.wrap(bytes, offset, length); left.hasRemaining();) {
+            void write(ByteBuffer from) throws IOException {
+                while (from.hasRemaining()) {
                     await(state.connection::isWritable, 0, "Write");
-                    state.connection.write(left);
+                    state.connection.write(from);
                 }
             }
         };
     }
 
     @Override
-    protected int available() {
+    protected int available() throws IOException {
+        state.requireOpen();
         return state.connection.available();
     }
 
     @Override
     protected void shutdownInput() {
-        state.connection.endInput();
+        state.connection.shutDownInput();
     }
 
     @Override
     protected void shutdownOutput() {
-        state.connection.endOutput();
+        state.connection.shutDownOutput();
     }
 
     @Override
@@ -185,32 +180,38 @@ final class SimulatedSocketImpl extends SocketImpl {
     public void setOption(int id, Object value) {
         if (id == SO_TIMEOUT) {
             timeoutMillis = (Integer) value;
+        } else if (id == SO_OOBINLINE) {
+            inlinesUrgentData = (Boolean) value;
         } else if (OPTIONS.containsKey(id)) {
-            state.options.put(OPTIONS.get(id), id == SO_LINGER && value instanceof Boolean ? -1 : value);
+            state.options.set(OPTIONS.get(id), id == SO_LINGER && value instanceof Boolean ? -1 : value);
         }
     }
 
     @Override
-    public Object getOption(int id) {
+    public Object getOption(int id) throws SocketException {
+        state.requireOpen();
         return switch (id) {
             case SO_TIMEOUT -> timeoutMillis;
+            case SO_OOBINLINE -> inlinesUrgentData;
             case SO_BINDADDR -> state.local().getAddress();
             default -> OPTIONS.containsKey(id) ? state.options.get(OPTIONS.get(id)) : false;
         };
     }
 
     @Override
-    protected <T> void setOption(SocketOption<T> name, T value) {
-        state.options.put(name, value);
+    protected <T> void setOption(SocketOption<T> name, T value) throws IOException {
+        state.requireOpen();
+        state.options.set(name, value);
     }
 
     @Override
-    protected <T> T getOption(SocketOption<T> name) {
-        return name.type().cast(state.options.get(name));
+    protected <T> T getOption(SocketOption<T> name) throws IOException {
+        state.requireOpen();
+        return state.options.get(name);
     }
 
     @Override
     protected Set<SocketOption<?>> supportedOptions() {
-        return Set.copyOf(state.options.keySet());
+        return state.options.supported();
     }
 }

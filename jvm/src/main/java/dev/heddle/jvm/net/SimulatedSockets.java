@@ -25,7 +25,12 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
 
     @Override
     public SocketImpl createSocketImpl() {
-        return new SimulatedSocketImpl(new SocketState(caller.get()));
+        return new SimulatedSocketImpl(new SocketState(caller.get(), false));
+    }
+
+    /** Returns the implementation of a new {@link java.net.ServerSocket}. */
+    public SocketImpl createServerSocketImpl() {
+        return new SimulatedSocketImpl(new SocketState(caller.get(), true));
     }
 
     @Override
@@ -35,7 +40,7 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
 
     @Override
     public ServerSocketChannel openServerSocketChannel() {
-        return new SimulatedServerChannel(this, new SocketState(caller.get()));
+        return new SimulatedServerChannel(this, new SocketState(caller.get(), true));
     }
 
     @Override
@@ -46,7 +51,7 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
 
     @Override
     public SocketChannel openSocketChannel() {
-        return new SimulatedSocketChannel(this, new SocketState(caller.get()));
+        return new SimulatedSocketChannel(this, new SocketState(caller.get(), false));
     }
 
     @Override

@@ -3,30 +3,23 @@ package dev.heddle.jvm.net;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;
-import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import jdk.net.ExtendedSocketOptions;
 
 /** The state of a socket, which is a listener or a connection. Sockets and channels both use this class. */
 final class SocketState {
 
     final SocketOwner host;
-    final Map<SocketOption<?>, Object> options = new HashMap<>(Map.of(
-            StandardSocketOptions.SO_SNDBUF, 65_536, StandardSocketOptions.SO_RCVBUF, 65_536,
-            StandardSocketOptions.SO_LINGER, -1, StandardSocketOptions.IP_TOS, 0,
-            StandardSocketOptions.SO_KEEPALIVE, false, StandardSocketOptions.SO_REUSEADDR, false,
-            StandardSocketOptions.TCP_NODELAY, false, ExtendedSocketOptions.TCP_KEEPIDLE, 7_200,
-            ExtendedSocketOptions.TCP_KEEPINTERVAL, 75, ExtendedSocketOptions.TCP_KEEPCOUNT, 9));
+    final OptionValues options;
     /** Null unless the socket has begun to connect, or was accepted. */
     Connection connection;
 
@@ -38,8 +31,10 @@ final class SocketState {
     private boolean closed;
     private boolean denied;
 
-    SocketState(SocketOwner host) {
+    /** @param listens true for a server socket */
+    SocketState(SocketOwner host, boolean listens) {
         this.host = host;
+        options = new OptionValues(listens);
         waiting = host.newWaitQueue();
     }
 
@@ -53,9 +48,20 @@ final class SocketState {
         watchers.forEach(Runnable::run);
     }
 
-    /** Waits until a condition holds or the socket is closed; see {@link WaitQueue#await}. */
-    boolean await(BooleanSupplier condition, long nanos) {
-        return waiting.await(() -> closed || condition.getAsBoolean(), nanos);
+    /**
+     * Waits until a condition holds or the socket is closed; see {@link WaitQueue#await}.
+     *
+     * @param timeoutMillis 0 for no timeout
+     */
+    boolean await(BooleanSupplier condition, int timeoutMillis) {
+        return waiting.await(() -> closed || condition.getAsBoolean(),
+                timeoutMillis == 0 ? WaitQueue.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    }
+
+    void requireOpen() throws SocketException {
+        if (closed) {
+            throw new SocketException("Socket closed");
+        }
     }
 
     /** Returns the local address, or null if the socket has none yet. */
@@ -82,25 +88,21 @@ final class SocketState {
 
     /** Hands the oldest waiting connection to a new socket. */
     void accept(SocketState into) {
+        into.options.inherit(options);
         into.attach(backlog.remove());
     }
 
     private void attach(Connection own) {
         connection = own;
         own.onChange(this::changed);
-        own.keepAlive = this::keepAlive;
+        own.keepAlive = options::keepAlive;
     }
 
-    private Retransmission.Plan keepAlive() {
-        int idle = (int) options.get(ExtendedSocketOptions.TCP_KEEPIDLE);
-        int interval = (int) options.get(ExtendedSocketOptions.TCP_KEEPINTERVAL);
-        int count = (int) options.get(ExtendedSocketOptions.TCP_KEEPCOUNT);
-        return options.get(StandardSocketOptions.SO_KEEPALIVE).equals(true)
-                ? new Retransmission.Plan(idle, interval, idle + (long) interval * count)
-                : null;
-    }
-
-    void connect(InetSocketAddress address) {
+    /** Begins to connect. The wildcard address stands for the loopback address. */
+    void connect(InetSocketAddress wanted) {
+        InetSocketAddress address = wanted.getAddress().isAnyLocalAddress()
+                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted.getPort())
+                : wanted;
         if (host.network().mayBeReal(address)) {
             denied = host.unknown(address);
         }
@@ -124,7 +126,7 @@ final class SocketState {
             backlog.forEach(Connection::abort);
             backlog.clear();
         } else if (connection != null) {
-            if (options.get(StandardSocketOptions.SO_LINGER).equals(0)) {
+            if (options.get(StandardSocketOptions.SO_LINGER) == 0) {
                 connection.abort();
             }
             connection.close();

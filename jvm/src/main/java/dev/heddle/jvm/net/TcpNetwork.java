@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -93,9 +94,10 @@ public final class TcpNetwork {
 
     // ---- listening ----
 
-    /** Returns the next ephemeral port. */
+    /** Returns the next ephemeral port on which nobody listens. */
     public int freePort() {
-        return FIRST_FREE_PORT + freePorts++ % FREE_PORTS;
+        return IntStream.generate(() -> FIRST_FREE_PORT + freePorts++ % FREE_PORTS).limit(FREE_PORTS)
+                .filter(number -> on(number).findAny().isEmpty()).findFirst().orElseThrow();
     }
 
     /** Returns the address that a socket gets if it is bound to {@code wanted}, which may be null or have no port. */
@@ -178,7 +180,7 @@ public final class TcpNetwork {
      * @param bound the address to which the socket is bound, or null
      */
     Connection connect(Node from, InetSocketAddress bound, InetSocketAddress to) {
-        boolean loopback = to.getAddress().isLoopbackAddress() || to.getAddress().isAnyLocalAddress();
+        boolean loopback = to.getAddress().isLoopbackAddress();
         Listener known = on(to.getPort())
                 .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard())
                 .min(Comparator.comparing(listener -> listener.node() != from)).orElse(null);

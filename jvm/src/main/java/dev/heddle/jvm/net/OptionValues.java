@@ -1,0 +1,87 @@
+package dev.heddle.jvm.net;
+
+import static java.net.StandardSocketOptions.IP_TOS;
+import static java.net.StandardSocketOptions.SO_KEEPALIVE;
+import static java.net.StandardSocketOptions.SO_LINGER;
+import static java.net.StandardSocketOptions.SO_RCVBUF;
+import static java.net.StandardSocketOptions.SO_REUSEADDR;
+import static java.net.StandardSocketOptions.SO_REUSEPORT;
+import static java.net.StandardSocketOptions.SO_SNDBUF;
+import static java.net.StandardSocketOptions.TCP_NODELAY;
+import static jdk.net.ExtendedSocketOptions.TCP_KEEPCOUNT;
+import static jdk.net.ExtendedSocketOptions.TCP_KEEPIDLE;
+import static jdk.net.ExtendedSocketOptions.TCP_KEEPINTERVAL;
+import static jdk.net.ExtendedSocketOptions.TCP_QUICKACK;
+
+import java.net.SocketOption;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** The options of a socket, with the defaults of Linux. Only those for keep-alive and lingering have an effect. */
+final class OptionValues {
+    private static final int BUFFER_BYTES = 65_536;
+    private static final int MAX_LINGER_SECONDS = 65_535;
+
+    private final Map<SocketOption<?>, Object> values = new LinkedHashMap<>();
+
+    OptionValues(boolean listens) {
+        values.put(SO_RCVBUF, BUFFER_BYTES);
+        values.put(SO_REUSEADDR, listens);
+        values.put(SO_REUSEPORT, false);
+        values.put(IP_TOS, 0);
+        values.put(TCP_QUICKACK, true);
+        values.put(TCP_KEEPIDLE, 7_200);
+        values.put(TCP_KEEPINTERVAL, 75);
+        values.put(TCP_KEEPCOUNT, 9);
+        if (!listens) {
+            values.put(SO_SNDBUF, BUFFER_BYTES);
+            values.put(SO_LINGER, -1);
+            values.put(SO_KEEPALIVE, false);
+            values.put(TCP_NODELAY, false);
+        }
+    }
+
+    Set<SocketOption<?>> supported() {
+        return Collections.unmodifiableSet(values.keySet());
+    }
+
+    <T> T get(SocketOption<T> name) {
+        requireSupported(name);
+        return name.type().cast(values.get(name));
+    }
+
+    /** Sets an option. Invalid values are rejected with the messages of the JDK. */
+    void set(SocketOption<?> name, Object value) {
+        requireSupported(name);
+        if (!name.type().isInstance(value)) {
+            throw new IllegalArgumentException("Invalid value '" + value + "'");
+        } else if ((name == SO_RCVBUF || name == SO_SNDBUF) && (int) value < 0) {
+            throw new IllegalArgumentException("Invalid send/receive buffer size");
+        } else if (name == IP_TOS && ((int) value < 0 || (int) value > 255)) {
+            throw new IllegalArgumentException("Invalid IP_TOS value");
+        }
+        values.put(name, name == SO_LINGER ? Math.max(-1, Math.min((int) value, MAX_LINGER_SECONDS)) : value);
+    }
+
+    private void requireSupported(SocketOption<?> name) {
+        if (!values.containsKey(name)) {
+            throw new UnsupportedOperationException("'" + name.name() + "' not supported");
+        }
+    }
+
+    /** Copies the options of the listener that has accepted this socket. */
+    void inherit(OptionValues listener) {
+        values.putAll(listener.values);
+    }
+
+    /** Returns the schedule of keep-alive probes, or null if the socket sends none. */
+    Retransmission.Plan keepAlive() {
+        int idle = get(TCP_KEEPIDLE);
+        int interval = get(TCP_KEEPINTERVAL);
+        return get(SO_KEEPALIVE)
+                ? new Retransmission.Plan(idle, interval, idle + (long) interval * get(TCP_KEEPCOUNT))
+                : null;
+    }
+}
