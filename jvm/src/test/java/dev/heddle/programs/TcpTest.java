@@ -3,10 +3,18 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.start;
 import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.programs.TcpPrograms.anyPort;
+import static dev.heddle.programs.TcpPrograms.assertOnBoth;
+import static dev.heddle.programs.TcpPrograms.assertSameOnBoth;
+import static dev.heddle.programs.TcpPrograms.connected;
+import static dev.heddle.programs.TcpPrograms.listen;
+import static dev.heddle.programs.TcpPrograms.outcome;
+import static dev.heddle.programs.TcpPrograms.outcomes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.heddle.jvm.testing.Rewritten;
-import java.net.InetAddress;
+import dev.heddle.jvm.testing.Simulation;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -15,8 +23,9 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.concurrent.Callable;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,41 +33,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Each program has the same result on real sockets, which use the loopback interface, and on simulated ones. */
 @ExtendWith(Rewritten.class)
 class TcpTest {
-    private interface Conversation {
-        Object between(Socket client, Socket server) throws Exception;
-    }
-
-    private static void assertOnBoth(String expected, Callable<?> program) {
-        assertEquals(expected, outcome(program), "real");
-        assertEquals(expected, story(() -> note(outcome(program))), "simulated");
-    }
-
-    private static String outcome(Callable<?> program) {
-        try {
-            return String.valueOf(program.call());
-        } catch (Exception e) {
-            return e.getClass().getSimpleName();
-        }
-    }
-
-    private static InetSocketAddress anyPort() {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    }
-
-    private static ServerSocket listen() throws Exception {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    }
-
-    private static Callable<?> connected(Conversation conversation) {
-        return () -> {
-            try (ServerSocket listener = listen();
-                    Socket client = new Socket(listener.getInetAddress(), listener.getLocalPort());
-                    Socket server = listener.accept()) {
-                return conversation.between(client, server);
-            }
-        };
-    }
-
     @Test
     void aHalfClosedConnectionStillAnswers() {
         assertOnBoth("ping pong", connected((client, server) -> {
@@ -93,11 +67,11 @@ class TcpTest {
 
     @Test
     void waitingEndsAtTheTimeout() {
-        assertOnBoth("SocketTimeoutException", connected((client, server) -> {
+        assertOnBoth("SocketTimeoutException: Read timed out", connected((client, server) -> {
             client.setSoTimeout(20);
             return client.getInputStream().read();
         }));
-        assertOnBoth("SocketTimeoutException", () -> {
+        assertOnBoth("SocketTimeoutException: Accept timed out", () -> {
             try (ServerSocket listener = listen()) {
                 listener.setSoTimeout(20);
                 return listener.accept();
@@ -107,10 +81,10 @@ class TcpTest {
 
     @Test
     void closingEndsAReadOfAnotherThread() {
-        assertOnBoth("SocketException", connected((client, server) -> {
-            FutureTask<String> read = new FutureTask<>(() -> outcome(() -> client.getInputStream().read()));
+        assertOnBoth("SocketException: Socket closed", connected((client, server) -> {
+            var input = client.getInputStream();
+            FutureTask<String> read = new FutureTask<>(() -> outcome(input::read));
             start("reader", read::run);
-            Thread.sleep(20);
             client.close();
             return read.get();
         }));
@@ -118,7 +92,7 @@ class TcpTest {
 
     @Test
     void aWriteAfterTheShutdownFails() {
-        assertOnBoth("SocketException", connected((client, server) -> {
+        assertOnBoth("SocketException: Broken pipe", connected((client, server) -> {
             var out = client.getOutputStream();
             client.shutdownOutput();
             out.write(1);
@@ -128,7 +102,7 @@ class TcpTest {
 
     @Test
     void aPortIsBoundOnce() {
-        assertOnBoth("BindException", () -> {
+        assertOnBoth("BindException: Address already in use", () -> {
             try (ServerSocket first = listen(); ServerSocket second = new ServerSocket()) {
                 second.bind(first.getLocalSocketAddress());
                 return "bound";
@@ -138,11 +112,91 @@ class TcpTest {
 
     @Test
     void aClosedPortRefusesConnections() {
-        assertOnBoth("ConnectException", () -> {
+        assertOnBoth("ConnectException: Connection refused", () -> {
             ServerSocket listener = listen();
             listener.close();
             return new Socket(listener.getInetAddress(), listener.getLocalPort());
         });
+    }
+
+    @Test
+    void theWildcardAddressReachesLoopback() {
+        assertOnBoth("true", () -> {
+            try (ServerSocket listener = listen();
+                    SocketChannel client = SocketChannel.open(
+                            new InetSocketAddress("0.0.0.0", listener.getLocalPort()))) {
+                return client.getRemoteAddress().equals(listener.getLocalSocketAddress());
+            }
+        });
+    }
+
+    /** This program is only simulated, because a real port may belong to another program. */
+    @Test
+    void anEphemeralPortIsFree() {
+        assertEquals("true", story(() -> {
+            try (ServerSocket first = listen();
+                    ServerSocket next = new ServerSocket(first.getLocalPort() + 1);
+                    ServerSocket third = listen()) {
+                note(third.getLocalPort() != next.getLocalPort());
+            }
+        }));
+    }
+
+    @Test
+    void closingWithUnreadBytesEndsTheStream() {
+        assertOnBoth("-1", connected((client, server) -> {
+            client.getOutputStream().write(new byte[2]);
+            server.getInputStream().read();
+            server.close();
+            return client.getInputStream().read();
+        }));
+    }
+
+    @Test
+    void bytesBeforeAResetCanBeRead() {
+        assertOnBoth("2; SocketException: Connection reset", connected((client, server) -> {
+            server.getOutputStream().write(new byte[] {1, 2});
+            client.getInputStream().read();
+            server.setSoLinger(true, 0);
+            server.close();
+            return outcomes(client.getInputStream()::read, client.getInputStream()::read);
+        }));
+    }
+
+    @Test
+    void writingToAClosedPeerBreaksThePipe() {
+        assertOnBoth("-1; SocketException: Broken pipe; -1", connected((client, server) -> {
+            server.close();
+            return outcomes(client.getInputStream()::read, () -> {
+                while (true) {
+                    client.getOutputStream().write(1);
+                }
+            }, client.getInputStream()::read);
+        }));
+    }
+
+    @Test
+    void aSocketIgnoresInterrupts() {
+        assertOnBoth("7; true", connected((client, server) -> {
+            start("writer", () -> server.getOutputStream().write(7));
+            Thread.currentThread().interrupt();
+            return outcomes(client.getInputStream()::read, Thread::interrupted);
+        }));
+    }
+
+    @Test
+    void anAcceptedSocketInheritsOptions() throws Exception {
+        assertSameOnBoth(connected((client, server) -> outcomes(client::getReuseAddress, server::getReuseAddress)));
+    }
+
+    @Test
+    void randomOperations() throws Exception {
+        for (long seed = 1; seed <= 150; seed++) {
+            long own = seed;
+            List<String> simulated = new ArrayList<>();
+            new Simulation(() -> simulated.addAll(RandomSocketOperations.run(own, 100))).stories(1);
+            assertIterableEquals(RandomSocketOperations.run(seed, 100), simulated, "seed " + seed);
+        }
     }
 
     @Test
