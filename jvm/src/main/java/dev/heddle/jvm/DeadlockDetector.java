@@ -60,6 +60,20 @@ final class DeadlockDetector {
         }
     }
 
+    /** Returns true if a thread is in a cycle of threads that wait for each other's locks, even with a timeout. */
+    boolean isInCycle(SimulatedThread thread, boolean onlyMonitors) {
+        SimulatedThread next = thread;
+        for (int i = 0; i < jvm.suspended.size(); i++) {
+            boolean waitsForLock = next.state == SimulatedThread.State.BLOCKED
+                    || !onlyMonitors && next.state == SimulatedThread.State.PARKED;
+            next = waitsForLock ? awaitedBy(next) : null;
+            if (next == null || next == thread) {
+                return next == thread;
+            }
+        }
+        return false;
+    }
+
     /** Returns the thread that a thread waits for: the holder of a lock, or the target of a join. Null if unknown. */
     private SimulatedThread awaitedBy(SimulatedThread thread) {
         return switch (thread.state) {

@@ -106,6 +106,11 @@ public final class IdentityHashes {
         assign(type, Mix64.mix(type.getName().hashCode()));
     }
 
+    /** Gives the unnamed module of a class loader a fixed hash, which the JDK shows in messages about access. */
+    public static void assignToModuleOf(ClassLoader loader) {
+        assign(loader.getUnnamedModule(), 1);
+    }
+
     /** Returns the identity hash of an object, or 0 if it has none yet. */
     public static int existing(Object object) {
         return lacksHash(object) ? 0 : System.identityHashCode(object);

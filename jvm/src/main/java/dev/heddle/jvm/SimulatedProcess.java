@@ -7,6 +7,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.random.Mix64;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,8 @@ public final class SimulatedProcess {
     /** The environment variables, or null if they are those of Heddle's own process. */
     private Map<String, String> environment;
     Thread.UncaughtExceptionHandler defaultHandler;
+    /** The stream that the application has made its standard error, or null. */
+    PrintStream errorStream;
     private ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};
@@ -306,5 +309,10 @@ public final class SimulatedProcess {
         resources.forEach(Resource::release);
         resources.forEach(resource -> singletons.remove(resource.getClass()));
         resources.clear();
+    }
+
+    /** Has exceptions that end a thread printed to a stream, as the JVM prints them to standard error. */
+    public void printsErrorsTo(PrintStream stream) {
+        errorStream = stream;
     }
 }

@@ -68,6 +68,10 @@ public final class ThreadCalls {
                 : thread.getUncaughtExceptionHandler();
         try {
             if (handler == null || thrown instanceof VirtualMachineError) {
+                if (own.process.errorStream != null && !(thrown instanceof VirtualMachineError)) {
+                    own.process.errorStream.print("Exception in thread \"" + name(thread) + "\" ");
+                    thrown.printStackTrace(own.process.errorStream);
+                }
                 own.uncaught(thrown);
             } else {
                 handler.uncaughtException(thread, thrown);

@@ -109,6 +109,23 @@ public final class ThreadListCalls {
         return live().stream().mapToLong(ThreadCalls::id).toArray();
     }
 
+    @Intercept.Body(BEAN + "findDeadlockedThreads?")
+    public static long[] deadlocked() {
+        return inCycles(false);
+    }
+
+    @Intercept.Body(BEAN + "findMonitorDeadlockedThreads?")
+    public static long[] deadlockedOnMonitors() {
+        return inCycles(true);
+    }
+
+    private static long[] inCycles(boolean onlyMonitors) {
+        long[] ids = live().stream().filter(thread -> SimulatedThread.on(thread) != null
+                && process().jvm.deadlocks.isInCycle(SimulatedThread.on(thread), onlyMonitors))
+                .mapToLong(ThreadCalls::id).toArray();
+        return ids.length == 0 ? null : ids;
+    }
+
     /** Returns no times and sizes. The real ones would differ between runs, and belong to other threads. */
     @Intercept.Body({BEAN + "getThreadCpuTime?", BEAN + "getThreadUserTime?", BEAN + "getThreadAllocatedBytes?"})
     public static long usage(Object bean, long id) {

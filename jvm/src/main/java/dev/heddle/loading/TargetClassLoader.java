@@ -48,6 +48,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         super(parent);
         // Without this call, the flags of the JVM would decide, and the same seed could give another execution.
         setDefaultAssertionStatus(true);
+        IdentityHashes.assignToModuleOf(this);
         this.classPath = classPath;
         Aspects aspects = Aspects.of(library, parent);
         scopes = new Scopes(classPath, library);

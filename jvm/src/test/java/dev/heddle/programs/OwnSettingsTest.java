@@ -1,6 +1,8 @@
 package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.story;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,10 +15,12 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InvalidClassException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -147,5 +151,20 @@ class OwnSettingsTest {
                     MBeanServerFactory.findMBeanServer(null));
         });
         assertEquals(real, MBeanServerFactory.findMBeanServer(null));
+    }
+
+    @Test
+    void exceptionsArePrintedToTheStandardErrorOfTheProcess() {
+        String story = story(() -> {
+            ByteArrayOutputStream printed = new ByteArrayOutputStream();
+            System.setErr(new PrintStream(printed, true));
+            new IOException("caught").printStackTrace();
+            start("worker", () -> {
+                throw new IllegalStateException("uncaught");
+            }).join();
+            note(printed.toString().lines().filter(line -> !line.startsWith("\t")).toList());
+        });
+        assertTrue(story.endsWith("[java.io.IOException: caught, Exception in thread \"worker\""
+                + " java.lang.IllegalStateException: uncaught]"), story);
     }
 }

@@ -13,6 +13,9 @@ import dev.heddle.jvm.testing.Simulation;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -98,6 +101,26 @@ class ThreadListTest {
             b.join();
             outer.destroy();
             note(outer.activeCount() + " " + b.getThreadGroup());
+        }));
+    }
+
+    @Test
+    void theManagementBeanFindsThreadsThatWaitForEachOther() {
+        assertEquals("null\n2 null", story(() -> {
+            ThreadMXBean bean = ManagementFactory.getThreadMXBean();
+            List<Lock> locks = List.of(new ReentrantLock(), new ReentrantLock());
+            for (int i : List.of(0, 1)) {
+                start("t" + i, () -> {
+                    locks.get(i).lock();
+                    Thread.sleep(1_000);
+                    if (locks.get(1 - i).tryLock(1, TimeUnit.MINUTES)) {
+                        locks.get(1 - i).unlock();
+                    }
+                });
+            }
+            note(bean.findDeadlockedThreads());
+            Thread.sleep(2_000);
+            note(bean.findDeadlockedThreads().length + " " + bean.findMonitorDeadlockedThreads());
         }));
     }
 }

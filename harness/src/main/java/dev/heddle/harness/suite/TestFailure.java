@@ -62,7 +62,8 @@ public record TestFailure(String type, String message, String place, List<String
     private static List<String> frames(Throwable thrown) {
         // A framework calls a test by reflection, whose frames differ between JDKs and between executions.
         return Stream.of(thrown.getStackTrace())
-                .takeWhile(frame -> !frame.getClassName().matches("jdk\\.internal\\.reflect\\..*|java\\.lang\\.invoke\\..*"))
+                .takeWhile(frame -> !frame.getClassName()
+                        .matches("jdk\\.internal\\.reflect\\..*|java\\.lang\\.invoke\\..*"))
                 .filter(frame -> !frame.getClassName().startsWith("dev.heddle.jvm.")
                         && !frame.getMethodName().matches("heddle\\$[gs]et\\$.*"))
                 .limit(MAX_FRAMES)

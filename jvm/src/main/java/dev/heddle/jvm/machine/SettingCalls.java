@@ -171,6 +171,19 @@ public final class SettingCalls {
     @Intercept.Call(value = "java.lang.System.setErr", by = Intercept.Callers.CODE_UNDER_TEST)
     public static void setErr(PrintStream stream) {
         setStream("err", stream, System::setErr);
+        if (Instructions.isSimulated()) {
+            SimulatedProcess.current().printsErrorsTo(stream == System.err ? null : stream);
+        }
+    }
+
+    @Intercept.Call(value = "java.lang.Throwable.printStackTrace", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void printStackTrace(Throwable thrown) {
+        PrintStream own = err(System.err);
+        if (own == System.err) {
+            thrown.printStackTrace();
+        } else {
+            thrown.printStackTrace(own);
+        }
     }
 
     private static <T> void setStream(String name, T stream, Consumer<T> real) {

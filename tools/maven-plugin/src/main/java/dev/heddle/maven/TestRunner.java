@@ -80,6 +80,7 @@ record TestRunner(Plugin plugin, String goal, String id) {
                     .get(0);
             FOR_PROBE.forEach((name, value) -> configure(execution, name, value));
             RESULT_FILES.forEach(name -> configure(execution, name, folder.resolve(name).toString()));
+            silence(execution);
             configure(execution, "argLine", (argLine(session, execution) + " \"" + agent + "\"").strip());
             plugins.executeMojo(session, execution);
         } catch (Exception e) {
@@ -87,6 +88,16 @@ record TestRunner(Plugin plugin, String goal, String id) {
                     + " for that: " + e.getMessage(), e);
         }
         return Files.exists(result) ? Optional.of(TestLaunch.read(result)) : Optional.empty();
+    }
+
+    /** Keeps Surefire 3 from printing two lines for each class. */
+    private static void silence(MojoExecution execution) {
+        String reporter = "statelessTestsetInfoReporter";
+        configure(execution, reporter, null);
+        Xpp3Dom settings = execution.getConfiguration().getChild(reporter);
+        if (settings != null) {
+            child(settings, "disable").setValue("true");
+        }
     }
 
     private static String argLine(MavenSession session, MojoExecution execution) throws ExpressionEvaluationException {
@@ -97,12 +108,15 @@ record TestRunner(Plugin plugin, String goal, String id) {
     }
 
     private static void configure(MojoExecution execution, String name, String value) {
-        Xpp3Dom configuration = execution.getConfiguration();
         if (execution.getMojoDescriptor().getParameterMap().containsKey(name)) {
-            if (configuration.getChild(name) == null) {
-                configuration.addChild(new Xpp3Dom(name));
-            }
-            configuration.getChild(name).setValue(value);
+            child(execution.getConfiguration(), name).setValue(value);
         }
+    }
+
+    private static Xpp3Dom child(Xpp3Dom parent, String name) {
+        if (parent.getChild(name) == null) {
+            parent.addChild(new Xpp3Dom(name));
+        }
+        return parent.getChild(name);
     }
 }
