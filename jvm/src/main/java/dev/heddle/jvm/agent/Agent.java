@@ -173,7 +173,7 @@ public final class Agent {
         IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
         Instructions.enterMonitor(new Object());
         Instructions.caught(new Error());
-        LoadingCalls.isJdkLoader(ClassLoader.getSystemClassLoader());
+        LoadingCalls.loadsOutside(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
         Descriptors.usesFiles();

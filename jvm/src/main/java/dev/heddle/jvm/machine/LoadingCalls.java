@@ -21,13 +21,17 @@ import java.util.Arrays;
 public final class LoadingCalls {
     private LoadingCalls() {}
 
-    public static boolean isJdkLoader(ClassLoader loader) {
-        return Carrier.current() != null && loader.getClass().getClassLoader() == null;
+    public static boolean loadsOutside(ClassLoader loader) {
+        // A build tool such as sbt has Heddle in a loader of its own kind.
+        return Carrier.current() != null
+                && (loader.getClass().getClassLoader() == null || loader == LoadingCalls.class.getClassLoader());
     }
 
-    @Intercept.Body(value = "java.lang.ClassLoader.loadClass", when = "isJdkLoader")
+    @Intercept.Body(value = "java.lang.ClassLoader.loadClass", when = "loadsOutside")
     public static Class<?> load(ClassLoader loader, String name) throws ClassNotFoundException {
-        if (loader instanceof URLClassLoader) {
+        if (loader == LoadingCalls.class.getClassLoader()) {
+            return Carrier.current().loadOutside(loader, name);
+        } else if (loader instanceof URLClassLoader) {
             watch(loader);
         }
         return loader instanceof URLClassLoader own && hasWovenCopy(own, name)

@@ -126,6 +126,8 @@ public final class SbtTests implements Framework {
             try {
                 return result.join();
             } catch (CompletionException e) {
+                // sbt reports this error, unless the end of the run throws another.
+                run.checked.incrementAndGet();
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
             }
         }

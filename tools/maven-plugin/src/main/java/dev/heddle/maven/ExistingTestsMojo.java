@@ -182,8 +182,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private String replayCommand() {
         List<String> profiles = session().getRequest().getActiveProfiles();
         Properties given = session().getUserProperties();
+        // Some plugins add their own properties to those of the user.
+        String typed = System.getProperty("sun.java.command", "");
         return "mvn " + goal() + (profiles.isEmpty() ? "" : " -P" + String.join(",", profiles))
                 + given.stringPropertyNames().stream().sorted().filter(NOT_REPLAYED.asMatchPredicate().negate())
+                        .filter(typed::contains)
                         .map(name -> " -D" + name + "=" + given.getProperty(name))
                         .map(word -> word.lastIndexOf(' ') > 0 ? " '" + word.strip() + "'" : word)
                         .collect(Collectors.joining())
