@@ -67,6 +67,13 @@
       <version>1.1.0</version>
       <scope>test</scope>
     </dependency>
+    <!-- For classic remoting. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <version>4.2.17.Final</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-core</artifactId>

@@ -6,6 +6,7 @@ import akka.actor.AddressFromURIString;
 import akka.remote.artery.ArterySettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The settings of Akka's remoting, for Artery or for the classic transport. */
 public final class RemotingSettings {
+    /** Artery connects again three times, and doubles the pause each time. */
+    private static final int BACKOFFS = 1 + 2 + 4;
 
     private final Config library;
     private final Config remote;
@@ -28,6 +31,11 @@ public final class RemotingSettings {
     /** Returns false if the actor system is local. */
     public boolean isEnabled() {
         return remote != null && library.getString("actor.provider").matches("(?i).*(remote|cluster).*");
+    }
+
+    /** Returns false for the classic transport. */
+    public boolean isArtery() {
+        return artery;
     }
 
     public boolean isClustered() {
@@ -74,9 +82,23 @@ public final class RemotingSettings {
         return artery ? remote.getInt("artery.advanced.outbound-message-queue-size") : Integer.MAX_VALUE;
     }
 
-    /** Returns true if system messages have their own connection. */
-    boolean hasControlStream() {
-        return artery;
+    /** Returns the time for which Artery keeps a message if the peer does not answer the handshake. */
+    public Duration handshakeTimeout() {
+        return remote.getDuration("artery.advanced.handshake-timeout");
+    }
+
+    /** Returns the time for which Artery keeps a message if the peer's port refuses each connection. */
+    public Duration reconnectTimeout() {
+        Duration backoff = remote.getDuration("artery.advanced.outbound-restart-backoff");
+        // Each attempt waits for the next handshake request. Artery counts only those that fail within the backoff.
+        boolean counted = backoff.compareTo(remote.getDuration("artery.advanced.handshake-retry-interval")) >= 0;
+        Duration pauses = backoff.multipliedBy(BACKOFFS);
+        return counted && pauses.compareTo(handshakeTimeout()) < 0 ? pauses : handshakeTimeout();
+    }
+
+    /** Returns the time for which Artery still accepts the messages of a system that has announced its end. */
+    Duration shutdownFlushTimeout() {
+        return remote.getDuration("artery.advanced.shutdown-flush-timeout");
     }
 
     /** Returns true if the notice that an actor has stopped waits until the messages before it have arrived. */

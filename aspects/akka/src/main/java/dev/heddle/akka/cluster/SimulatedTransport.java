@@ -5,6 +5,7 @@ import akka.actor.ActorPath;
 import akka.actor.ActorRef;
 import akka.actor.ActorSelectionMessage;
 import akka.actor.Address;
+import akka.actor.DeadLetter;
 import akka.actor.Dropped;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
@@ -35,7 +36,9 @@ import java.net.BindException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import scala.Option;
@@ -59,6 +62,8 @@ public final class SimulatedTransport extends RemoteTransport {
     private final Map<Address, Integer> queued = new HashMap<>();
     /** The uid of the incarnation that last sent something, by its address. */
     private final Map<Address, Long> peers = new HashMap<>();
+    /** The systems with which this one has exchanged a message. */
+    private final Set<SimulatedTransport> associated = new LinkedHashSet<>();
     private MessageDispatcher dispatcher;
     private long uid;
     private boolean leaving;
@@ -79,6 +84,9 @@ public final class SimulatedTransport extends RemoteTransport {
          * @param arrives called with the receiver's transport when it arrives
          */
         void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives);
+
+        /** Runs code if the message that was just sent to an address cannot wait any longer for a system there. */
+        void ifUnreachable(Address address, Runnable code);
 
         /** Runs code when the running handler returns or waits. */
         void later(Runnable code);
@@ -162,6 +170,12 @@ public final class SimulatedTransport extends RemoteTransport {
             String from = sender == null ? null : pathWithAddress(sender);
             wire.send(recipient.path(), content, routeOf(message, receiver),
                     there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
+            if (!(message instanceof SystemMessage)) {
+                // The dead letters answer an Identify, so that the resolution of a selection fails.
+                wire.ifUnreachable(recipient.path().address(),
+                        () -> system().deadLetters().tell(new DeadLetter(content,
+                                sender == null ? system().deadLetters() : sender, recipient), sender));
+            }
         } catch (Exception e) {
             // Report the root cause: Akka's exception names only the wrapper, such as ShardingEnvelope.
             Throwable cause = e;
@@ -180,7 +194,7 @@ public final class SimulatedTransport extends RemoteTransport {
         if (!(message instanceof SystemMessage)) {
             return Route.ORDINARY;
         }
-        boolean inOrder = !settings.hasControlStream() || receiver.contains("/remote/")
+        boolean inOrder = !settings.isArtery() || receiver.contains("/remote/")
                 || message instanceof DeathWatchNotification && settings.flushesBeforeDeathWatch();
         return inOrder ? Route.RELIABLE : Route.CONTROL;
     }
@@ -197,7 +211,7 @@ public final class SimulatedTransport extends RemoteTransport {
     /** Returns true for a death watch notification from a leaving node. The cluster reports those deaths itself. */
     private boolean isSuperfluous(Object message) {
         return message instanceof DeathWatchNotification notice && !notice.addressTerminated()
-                && leaving;
+                && leaving && settings.isClustered();
     }
 
     /** Called when the actor system begins to terminate. */
@@ -217,6 +231,8 @@ public final class SimulatedTransport extends RemoteTransport {
             return;
         }
         peers.put(from.wire.address(), from.uid);
+        associated.add(from);
+        from.associated.add(this);
         Object content = MessageSerializer.deserialize(system(), message);
         InternalActorRef receiver = (InternalActorRef) provider().resolveActorRef(recipient);
         ActorRef by = sender == null ? null : provider().resolveActorRef(sender);
@@ -270,7 +286,26 @@ public final class SimulatedTransport extends RemoteTransport {
     public Future<Done> shutdown() {
         flush();
         closed = true;
+        // The members of a cluster learn of the end from their gossip.
+        if (settings.isArtery() && !settings.isClustered()) {
+            associated.stream().filter(other -> !other.closed).forEach(this::announceEnd);
+        }
         return Future.successful(Done.getInstance());
+    }
+
+    private void announceEnd(SimulatedTransport other) {
+        wire.send(RootActorPath.apply(other.wire.address(), "/"), "ActorSystemTerminating", Route.RELIABLE,
+                there -> there.ended(self()));
+    }
+
+    /** Quarantines a system that has announced its end, once its last messages have had the time to arrive. */
+    private void ended(UniqueAddress other) {
+        if (!leaving) {
+            peers.putIfAbsent(other.address(), other.uid());
+            system().scheduler().scheduleOnce(settings.shutdownFlushTimeout(),
+                    () -> quarantine(other.address(), Option.apply(other.uid()), "ActorSystem terminated", true),
+                    system().dispatcher());
+        }
     }
 
     @Override
@@ -285,6 +320,11 @@ public final class SimulatedTransport extends RemoteTransport {
 
     @Override
     public Address localAddressForRemote(Address remote) {
+        if (!remote.protocol().equals(wire.address().protocol())) {
+            // Akka turns the exception into a reference to no actor, as it does with those of its own transports.
+            throw new IllegalArgumentException("wrong protocol of " + remote + ", expected "
+                    + wire.address().protocol());
+        }
         return wire.address();
     }
 

@@ -67,7 +67,7 @@ final class NodeWire {
             wire = at(address);
             wire.early.addAll(kept);
         }
-        wire.seeds = settings.seedNodes();
+        wire.settings = settings;
         wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
         return wire.transport;
     }
@@ -116,7 +116,7 @@ final class NodeWire {
         private final Address address;
         /** The messages that arrived while the system was starting. Artery would keep them at their senders. */
         private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
-        private List<Address> seeds;
+        private RemotingSettings settings;
         private SimulatedTransport transport;
         private boolean listening;
 
@@ -178,16 +178,39 @@ final class NodeWire {
          * seed's, because a cluster may have fewer nodes than seeds.
          */
         private void keep(Address unknown, Runnable send) {
-            long deadline = port.nowNanos() + GIVE_UP_NANOS;
+            long deadline = giveUpNanos(unknown);
             addresses.whenClaimed(unknown, () -> {
                 if (process.isAlive() && isOpen() && port.nowNanos() <= deadline) {
                     send.run();
                 }
             });
-            if (!seeds.contains(unknown) && process.hasPeers()) {
+            if (process.hasPeers() && !settings.seedNodes().contains(unknown)) {
                 process.expectPeer("sent a message to " + unknown + ", but no node has that address",
                         () -> addresses.at(unknown) != null
                                 || process.jvm().tcp().wasBound((Integer) unknown.port().get()));
+            }
+        }
+
+        /** Returns the time at which a message that is sent now stops waiting for a system at an address. */
+        private long giveUpNanos(Address unknown) {
+            if (process.hasPeers()) {
+                return port.nowNanos() + GIVE_UP_NANOS;
+            }
+            // A system with another name accepts the connection, but never answers the handshake.
+            boolean accepted = systems.values().stream()
+                    .anyMatch(other -> other.isOpen() && other.address.port().equals(unknown.port()));
+            return port.nowNanos() + (accepted ? settings.handshakeTimeout() : settings.reconnectTimeout()).toNanos();
+        }
+
+        /** Does nothing in a scenario, in which {@link #keep} reports the missing peer instead. */
+        @Override
+        public void ifUnreachable(Address other, Runnable code) {
+            if (!process.hasPeers() && addresses.at(other) == null) {
+                port.arm(new EnvironmentTimer(node, "give-up", giveUpNanos(other), () -> {
+                    if (isOpen() && addresses.at(other) == null) {
+                        process.run(node.endpoint(), code);
+                    }
+                }));
             }
         }
 

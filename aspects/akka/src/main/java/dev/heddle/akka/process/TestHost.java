@@ -9,6 +9,7 @@ import akka.actor.Terminated;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.log.LogLine;
@@ -51,6 +52,17 @@ public final class TestHost extends RemotingHost {
     @Override
     public boolean runsTests() {
         return true;
+    }
+
+    /**
+     * Returns null for classic remoting, which then runs on the simulated TCP. The simulated transport behaves like
+     * Artery, and classic remoting differs from Artery whenever a connection fails.
+     */
+    @Override
+    public Object connect(Object system, Object provider) {
+        return new RemotingSettings(((ActorSystem) system).settings().config()).isArtery()
+                ? super.connect(system, provider)
+                : null;
     }
 
     @Override

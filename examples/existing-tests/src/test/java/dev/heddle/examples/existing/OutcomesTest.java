@@ -63,7 +63,7 @@ class OutcomesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ordinary.S01CausalOrder", "ordinary.S02NoMessage", "ordinary.S05Awaitility",
         "ordinary.S07TestActorRef", "ordinary.S09LogFilters", "ordinary.S11SharedSystem", "ordinary.S12MockitoTimeout",
-        "ordinary.S16Artery", "kits.TestKits", "kits.RoutesInJunit4"})
+        "ordinary.S16Artery", "kits.RemotingTest", "kits.TestKits", "kits.RoutesInJunit4"})
     void soundTestsPassInEachOrder(String name) {
         Collection<TestVerdict> verdicts = judge(name, 10).values();
         assertFalse(verdicts.isEmpty());
