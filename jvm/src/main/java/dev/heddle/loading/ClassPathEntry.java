@@ -80,7 +80,12 @@ sealed interface ClassPathEntry {
 
         @Override
         public boolean has(String resource) {
-            return isClass(resource) ? content.containsKey(resource) : Files.isRegularFile(path.resolve(resource));
+            if (isClass(resource)) {
+                return content.containsKey(resource);
+            }
+            // A package is a resource too: scanners of the class path, such as Spring's, begin with its folders.
+            Path file = path.resolve(resource);
+            return file.startsWith(path) && Files.exists(file);
         }
 
         @Override
@@ -97,7 +102,10 @@ sealed interface ClassPathEntry {
 
         @Override
         public URL url(String resource) {
-            return toUrl(path.resolve(resource).toUri());
+            // The URL of a package ends with a slash only if its name does, as in the JDK's class loaders.
+            URI uri = path.resolve(resource).toUri();
+            boolean keepsSlash = resource.isEmpty() || resource.endsWith("/");
+            return toUrl(keepsSlash ? uri : URI.create(uri.toString().replaceFirst("/$", "")));
         }
 
         @Override

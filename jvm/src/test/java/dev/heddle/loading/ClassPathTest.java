@@ -8,8 +8,11 @@ import aj.org.objectweb.asm.ClassWriter;
 import aj.org.objectweb.asm.Opcodes;
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -74,6 +77,18 @@ class ClassPathTest {
         assertEquals(List.of(Path.of("x"), folder.resolve("a.jar"), folder.resolve("b.jar")),
                 TargetClassPath.parseClassPath("x" + File.pathSeparator + folder + "/*"));
         assertRefused("cannot list", () -> TargetClassPath.parseClassPath("no-such-folder/*"));
+    }
+
+    @Test
+    void findsPackagesInFoldersLikeTheJdk() throws IOException {
+        writeClass("shop/cart/Cart.class", new byte[0]);
+
+        try (ClassPath classPath = ClassPath.open(List.of(folder));
+                URLClassLoader plain = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
+            for (String name : List.of("", "shop", "shop/", "shop/cart/", "shop/cart/Cart.class", "absent/", "/")) {
+                assertEquals(Collections.list(plain.findResources(name)), classPath.urls(name), name);
+            }
+        }
     }
 
     private static TargetClassPath open(List<Path> classPath) {
