@@ -22,7 +22,7 @@ import sbt.testing.Task;
 import sbt.testing.TaskDef;
 import sbt.testing.TestSelector;
 
-/** A framework that implements sbt's test interface, such as ScalaTest. */
+/** A framework that implements sbt's test interface, such as ScalaTest or specs2. */
 final class SbtFramework implements TestFramework {
     private final String name;
     private final ClassLoader loader;
@@ -57,9 +57,13 @@ final class SbtFramework implements TestFramework {
         }
         SubclassFingerprint subclass = (SubclassFingerprint) fingerprint;
         try {
-            return !subclass.isModule()
-                    && Class.forName(subclass.superclassName(), false, loader).isAssignableFrom(type)
-                    && Stream.of(type.getConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0);
+            Class<?> base = Class.forName(subclass.superclassName(), false, loader);
+            if (subclass.isModule()) {
+                // An object of Scala is an instance of a second class, whose name ends with a dollar sign.
+                return base.isAssignableFrom(Class.forName(type.getName() + "$", false, loader));
+            }
+            return base.isAssignableFrom(type) && (!subclass.requireNoArgConstructor()
+                    || Stream.of(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0));
         } catch (ClassNotFoundException absent) {
             return false;
         }
