@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.EngineExecutionListener;
@@ -34,6 +35,9 @@ final class PlatformEngine implements TestFramework {
 
     /** The number of segments that the id of a test class has: the engine and the class. */
     private static final int CLASS_SEGMENTS = 2;
+
+    /** The segment of an id that has the number of an invocation or of a dynamic test. */
+    private static final Pattern INVOCATION = Pattern.compile("#\\d+");
 
     private final TestEngine engine;
     private final PlatformRequests requests;
@@ -114,10 +118,14 @@ final class PlatformEngine implements TestFramework {
             List<UniqueId.Segment> segments = test.getUniqueId().getSegments();
             int first = Math.min(CLASS_SEGMENTS, segments.size() - 1);
             for (UniqueId.Segment segment : segments.subList(first, segments.size())) {
-                String[] parts = segment.getValue().split("[()]");
-                name += parts[0].startsWith("#") ? "[" + parts[0].substring(1) + "]"
-                        : (name.isEmpty() ? "" : ".") + parts[0];
-                name += overloaded.contains(name) ? "[" + (parts.length > 1 ? parts[1] : "") + "]" : "";
+                String value = segment.getValue();
+                // The name of a method in Kotlin may have parentheses too, so only the last pair has the parameters.
+                int open = value.endsWith(")") ? value.lastIndexOf('(') : -1;
+                String own = open < 0 ? value : value.substring(0, open);
+                String parameters = open < 0 ? "" : value.substring(open + 1, value.length() - 1);
+                name += INVOCATION.matcher(value).matches() ? "[" + value.substring(1) + "]"
+                        : (name.isEmpty() ? "" : ".") + own;
+                name += overloaded.contains(name) ? "[" + parameters + "]" : "";
             }
             return name;
         }

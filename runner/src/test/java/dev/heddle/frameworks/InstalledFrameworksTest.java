@@ -1,11 +1,15 @@
 package dev.heddle.frameworks;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.Assume;
@@ -109,6 +113,16 @@ class InstalledFrameworksTest {
     void jupiterReportsEachTestAndInvocation() {
         assertEquals("Inner.passes PASSED, assumes SKIPPED, disabled SKIPPED, each[1] PASSED, each[2] FAILED,"
                 + " fails FAILED, passes PASSED", run(Jupiter.class));
+    }
+
+    /** Java cannot declare such names, so they are written into the class file. */
+    @Test
+    void aMethodMayHaveAnyNameThatKotlinAllows() throws IOException, IllegalAccessException {
+        try (InputStream in = getClass().getResourceAsStream("Backticks.class")) {
+            byte[] renamed = new String(in.readAllBytes(), ISO_8859_1).replace("pops__empty_", "pops (empty)")
+                    .replace("_1_is_fixed", "#1 is fixed").getBytes(ISO_8859_1);
+            assertEquals("#1 is fixed PASSED, pops (empty) PASSED", run(MethodHandles.lookup().defineClass(renamed)));
+        }
     }
 
     @Test
