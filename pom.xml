@@ -178,6 +178,11 @@
         <version>4.13.2</version>
       </dependency>
       <dependency>
+        <groupId>org.testng</groupId>
+        <artifactId>testng</artifactId>
+        <version>7.10.2</version>
+      </dependency>
+      <dependency>
         <groupId>org.scala-sbt</groupId>
         <artifactId>test-interface</artifactId>
         <version>1.0</version>

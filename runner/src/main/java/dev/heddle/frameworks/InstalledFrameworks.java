@@ -25,6 +25,9 @@ public final class InstalledFrameworks implements TestFramework {
         if (isInstalled("org.junit.runner.JUnitCore", loader)) {
             alternatives.add(new Junit4());
         }
+        if (isInstalled("org.testng.TestNG", loader)) {
+            alternatives.add(new TestNg());
+        }
         for (String name : List.of("org.scalatest.tools.Framework", "org.specs2.runner.Specs2Framework")) {
             if (isInstalled(name, loader)) {
                 alternatives.add(new SbtFramework(name, loader));

@@ -26,11 +26,12 @@ import java.util.stream.Stream;
 public final class TestDiscovery {
     /** The names of the classes in a jar that may be tests. In a folder, every class may be one. */
     private static final Pattern IN_JAR = Pattern.compile(
-            "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.)"
+            "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.|org\\.testng\\.)"
                     + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
 
     /** The packages of the test frameworks, as class files name them. */
-    private static final Pattern FRAMEWORK = Pattern.compile("org/junit/|junit/framework/|org/scalatest/|munit/");
+    private static final Pattern FRAMEWORK =
+            Pattern.compile("org/junit/|junit/framework/|org/testng/|org/scalatest/|org/specs2/|munit/");
 
     private final List<Path> classPath;
     private final List<Path> scanned;
@@ -136,7 +137,7 @@ public final class TestDiscovery {
 
     static UsageException noTests(String className) {
         return new UsageException(className + " has no tests that Heddle can run; it needs JUnit 5 with its engine"
-                + " (junit-jupiter), JUnit 4, ScalaTest or MUnit on the class path");
+                + " (junit-jupiter), JUnit 4, TestNG, ScalaTest, specs2 or MUnit on the class path");
     }
 
     private static Pattern pattern(String name) {

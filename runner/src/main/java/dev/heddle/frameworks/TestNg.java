@@ -1,0 +1,155 @@
+package dev.heddle.frameworks;
+
+import dev.heddle.harness.suite.TestFramework;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestResult.Status;
+import dev.heddle.harness.suite.TestSelection;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.testng.IConfigurationListener;
+import org.testng.IMethodInstance;
+import org.testng.IMethodInterceptor;
+import org.testng.ITestContext;
+import org.testng.ITestListener;
+import org.testng.ITestNGMethod;
+import org.testng.ITestResult;
+import org.testng.TestNG;
+import org.testng.annotations.Factory;
+import org.testng.annotations.Test;
+import org.testng.internal.TestResult;
+
+/** TestNG 7. Each class runs as a suite of its own. */
+final class TestNg implements TestFramework {
+    @Override
+    public boolean hasTests(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .anyMatch(declaring -> declaring.isAnnotationPresent(Test.class))
+                || Stream.of(type.getMethods()).anyMatch(TestNg::yieldsTests)
+                || Stream.of(type.getDeclaredMethods()).anyMatch(TestNg::yieldsTests);
+    }
+
+    private static boolean yieldsTests(Method method) {
+        return method.isAnnotationPresent(Test.class) || method.isAnnotationPresent(Factory.class);
+    }
+
+    @Override
+    public void run(Class<?> type, TestSelection selection, TestProgress progress) {
+        // The default listeners only write reports.
+        TestNG suite = new TestNG(false);
+        suite.setVerbose(0);
+        suite.setTestClasses(new Class<?>[] {type});
+        suite.setMethodInterceptor(new Planner(selection, progress));
+        suite.addListener(new Reporter(progress));
+        suite.run();
+    }
+
+    /** Keeps the selected methods, and the methods without which TestNG would not run them. */
+    private record Planner(TestSelection selection, TestProgress progress) implements IMethodInterceptor {
+        @Override
+        public List<IMethodInstance> intercept(List<IMethodInstance> instances, ITestContext context) {
+            List<ITestNGMethod> all = instances.stream().map(IMethodInstance::getMethod).toList();
+            Set<ITestNGMethod> needed = Collections.newSetFromMap(new IdentityHashMap<>());
+            all.stream().filter(method -> selection.includes(method.getMethodName()))
+                    .forEach(method -> addWithDependencies(method, all, needed));
+            all.stream().filter(needed::contains).map(ITestNGMethod::getMethodName).forEach(progress::planned);
+            return instances.stream().filter(instance -> needed.contains(instance.getMethod())).toList();
+        }
+
+        private static void addWithDependencies(
+                ITestNGMethod method, List<ITestNGMethod> all, Set<ITestNGMethod> needed) {
+            if (needed.add(method)) {
+                all.stream().filter(other -> dependsOn(method, other))
+                        .forEach(other -> addWithDependencies(other, all, needed));
+            }
+        }
+
+        private static boolean dependsOn(ITestNGMethod method, ITestNGMethod other) {
+            return Stream.of(method.getMethodsDependedUpon()).anyMatch(pattern -> names(pattern, other))
+                    || Stream.of(method.getGroupsDependedUpon())
+                            .anyMatch(pattern -> Stream.of(other.getGroups()).anyMatch(one -> one.matches(pattern)));
+        }
+
+        /** Returns true if a pattern fits a method. Its class may differ, because a subclass may override it. */
+        private static boolean names(String pattern, ITestNGMethod method) {
+            return pattern.endsWith("." + method.getMethodName()) || method.getQualifiedName().matches(pattern);
+        }
+    }
+
+    /** Synchronized, because a class can ask for a pool of threads. */
+    private static final class Reporter implements ITestListener, IConfigurationListener {
+        private final TestProgress progress;
+        private final Map<ITestResult, String> names = new IdentityHashMap<>();
+
+        /** The number of repetitions so far, by the name of their row. */
+        private final Map<String, Integer> repetitions = new HashMap<>();
+
+        Reporter(TestProgress progress) {
+            this.progress = progress;
+        }
+
+        private synchronized String name(ITestResult result) {
+            return names.computeIfAbsent(result, unnamed -> {
+                String row = row(result);
+                return isRepeated(result) ? row + "[" + repetitions.merge(row, 1, Integer::sum) + "]" : row;
+            });
+        }
+
+        /** Returns the method's name, with the number of its data provider's row. Rows may start in any order. */
+        private static String row(ITestResult result) {
+            String method = result.getMethod().getMethodName();
+            return result.getMethod().isDataDriven() && result instanceof TestResult numbered
+                    ? method + "[" + (numbered.getParameterIndex() + 1) + "]"
+                    : method;
+        }
+
+        /** Returns true if an invocation count, a factory or overloading repeats a test's name. */
+        private static boolean isRepeated(ITestResult result) {
+            ITestNGMethod method = result.getMethod();
+            return Stream.of(result.getTestContext().getAllTestMethods())
+                    .filter(other -> other.getMethodName().equals(method.getMethodName()))
+                    .mapToInt(ITestNGMethod::getInvocationCount).sum() > 1;
+        }
+
+        @Override
+        public void onTestStart(ITestResult result) {
+            progress.started(name(result));
+        }
+
+        @Override
+        public void onTestSuccess(ITestResult result) {
+            progress.finished(name(result), Status.PASSED, null);
+        }
+
+        @Override
+        public void onTestFailedButWithinSuccessPercentage(ITestResult result) {
+            onTestSuccess(result);
+        }
+
+        @Override
+        public void onTestFailure(ITestResult result) {
+            progress.finished(name(result), Status.FAILED, result.getThrowable());
+        }
+
+        @Override
+        public synchronized void onTestSkipped(ITestResult result) {
+            if (result.wasRetried()) {
+                // Only the last attempt counts, so the next attempt gets the number of this one.
+                repetitions.computeIfPresent(row(result), (row, count) -> count - 1);
+            } else {
+                progress.finished(name(result), Status.SKIPPED, result.getThrowable());
+            }
+        }
+
+        @Override
+        public void onConfigurationFailure(ITestResult result) {
+            progress.finished(TestProgress.FIXTURE, Status.FAILED, result.getThrowable());
+        }
+    }
+}
