@@ -30,6 +30,9 @@ public final class Deviations {
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long STEP_MICROS = 1;
     private static final long RESUME_MICROS = 20;
+    /** A timer is late by a hundredth of its delay, but by at most a millisecond. */
+    private static final long SLACK_DIVISOR = 100;
+    private static final long MAX_SLACK_MICROS = 1_000;
 
     private final Map<StepId, Integer> planned = new HashMap<>();
     private final List<Event> chosen = new ArrayList<>();
@@ -98,9 +101,14 @@ public final class Deviations {
         return nowNanos + (usual + postponement(pending, label)) * NANOS_PER_MICRO;
     }
 
-    /** Returns the time by which a timer that is being armed will be late. */
-    long latenessNanos(Timer timer) {
-        return postponement(timer, timer.label()) * NANOS_PER_MICRO;
+    /**
+     * Returns the time by which a timer that is being armed will be late. Even in the fixed order, a long timer is a
+     * little late, as on a real machine. Otherwise a clock with milliseconds would measure exactly the delay.
+     */
+    long latenessNanos(Timer timer, long nowNanos) {
+        long delayMicros = (timer.dueNanos - nowNanos) / NANOS_PER_MICRO;
+        long slackMicros = Math.min(delayMicros / SLACK_DIVISOR, MAX_SLACK_MICROS);
+        return (slackMicros + postponement(timer, timer.label())) * NANOS_PER_MICRO;
     }
 
     private int postponement(Pending pending, String label) {

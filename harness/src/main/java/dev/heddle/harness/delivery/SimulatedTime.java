@@ -312,7 +312,7 @@ public final class SimulatedTime extends TimeModel {
     void arm(Timer timer) {
         timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS_PER_MICRO);
         if (context.deviations().areEnabled()) {
-            timer.dueNanos += context.deviations().latenessNanos(timer);
+            timer.dueNanos += context.deviations().latenessNanos(timer, context.nowNanos());
         } else if (!timer.isExact()) {
             timer.dueNanos += waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
         }

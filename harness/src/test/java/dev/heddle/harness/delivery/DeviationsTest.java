@@ -13,6 +13,7 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.RandomDeviations;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyTask;
+import dev.heddle.harness.toy.ToyTimer;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The fixed order, and the deviations from it. */
 class DeviationsTest {
@@ -43,6 +46,21 @@ class DeviationsTest {
     @Test
     void stepsRunAsTheyBecomeReadyButAThreadGoesOnLater() {
         assertEquals(List.of("a", "b", "resume"), order(world -> {}, "resume", "a", "b"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 1010", "100000, 101000", "60000000, 60001000"})
+    void aTimerIsALittleLate(long delayMicros, long firedMicros) {
+        Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
+        bench.world.deviations().enable();
+        bench.boot();
+        long startNanos = bench.world.nowNanos();
+        List<Long> fired = new ArrayList<>();
+        bench.world.port().arm(new ToyTimer(bench.at("n1"), startNanos + delayMicros * 1_000, "alarm",
+                () -> fired.add((bench.world.nowNanos() - startNanos) / 1_000)));
+        bench.world.endStep();
+        bench.world.apply(bench.world.time().next());
+        assertEquals(List.of(firedMicros), fired);
     }
 
     @Test
