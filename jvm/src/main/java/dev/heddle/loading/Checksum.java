@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -22,9 +23,9 @@ final class Checksum {
         return add(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Checksum add(byte[] bytes) {
+    Checksum add(byte[] bytes) {
         update(bytes, bytes.length);
-        return endPart(bytes.length);
+        return add(bytes.length);
     }
 
     /** Adds the content of a jar, or the names and contents of a folder's classes. */
@@ -44,7 +45,7 @@ final class Checksum {
                 update(buffer, length);
                 size += length;
             }
-            return endPart(size);
+            return add(size);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,17 +56,21 @@ final class Checksum {
         second.update(bytes, 0, length);
     }
 
-    /** Adds the length of a part, so that the checksum depends on where each part ends. */
-    private Checksum endPart(long length) {
+    /** Adds a number. Each other part is followed by its length, so that the checksum depends on where parts end. */
+    Checksum add(long number) {
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-            first.update((int) (length >> shift));
-            second.update((int) (length >> shift));
+            first.update((int) (number >> shift));
+            second.update((int) (number >> shift));
         }
         return this;
     }
 
+    long value() {
+        return first.getValue() << Integer.SIZE | second.getValue();
+    }
+
     @Override
     public String toString() {
-        return "%08x%08x".formatted(first.getValue(), second.getValue());
+        return HexFormat.of().toHexDigits(value());
     }
 }

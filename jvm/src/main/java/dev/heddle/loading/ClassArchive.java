@@ -9,43 +9,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
- * Woven classes, kept in one file between runs.
+ * The woven classes of one jar or folder, kept in one file between runs. A class may have several versions, which were
+ * woven on different class paths.
  *
  * <p>Each class is appended as soon as it is known, by a single write with a checksum. So several processes can use the
- * file at once without a lock, and a process may end at any moment. A file with damaged or repeated records is replaced
- * by a clean copy. If the file cannot be used, the archive is held in memory only.
+ * file at once without a lock, and a process may end at any moment. A file with damaged, repeated or outdated records
+ * is replaced by a clean copy. If the file cannot be used, the archive is held in memory only.
  */
 final class ClassArchive {
 
-    /**
-     * The bytes of a class, as a slice of a larger array.
-     *
-     * @param source the position on the class path of the entry that holds the original, or {@code GENERATED}
-     */
-    record Stored(int source, byte[] buffer, int offset, int length) {
+    /** The number of versions of a class that are kept. */
+    static final int MAX_VERSIONS = 8;
 
-        /** The source of a class that is not on the class path. */
-        static final int GENERATED = -1;
-
-        byte[] bytes() {
-            return Arrays.copyOfRange(buffer, offset, offset + length);
-        }
-
-        boolean isGenerated() {
-            return source == GENERATED;
-        }
-    }
-
+    /** The size of a record's length and checksum, which precede its content. */
     private static final int HEADER = 2 * Integer.BYTES;
 
     private final Path file;
-    private final Map<String, Stored> classes = new ConcurrentHashMap<>();
+    /** The contents of the records of each class, oldest first. They are decoded when they are needed. */
+    private final Map<String, List<ByteBuffer>> versions = new ConcurrentHashMap<>();
 
     private ClassArchive(Path file) {
         this.file = file;
@@ -66,8 +56,7 @@ final class ClassArchive {
     }
 
     private void read(ByteBuffer records) throws IOException {
-        int count = 0;
-        int valid = 0;
+        int usedBytes = 0;
         while (records.remaining() > HEADER) {
             int length = records.getInt();
             int checksum = records.getInt();
@@ -75,24 +64,33 @@ final class ClassArchive {
                     || checksum(records.slice(records.position(), length)) != checksum) {
                 break;
             }
-            int end = records.position() + length;
-            byte[] name = new byte[records.getShort()];
-            records.get(name);
-            int source = records.getInt();
-            classes.put(new String(name, StandardCharsets.UTF_8),
-                    new Stored(source, records.array(), records.position(), end - records.position()));
-            records.position(end);
-            valid = end;
-            count++;
+            ByteBuffer content = records.slice(records.position(), length);
+            records.position(records.position() + length);
+            if (remember(text(content.duplicate()), content)) {
+                usedBytes += HEADER + length;
+            }
         }
-        if (valid < records.capacity() || count > classes.size()) {
+        if (usedBytes < records.capacity()) {
             replaceFile();
         }
     }
 
+    /** Adds the newest version of a class. Returns false if it replaces an equal version or the oldest version. */
+    private synchronized boolean remember(String name, ByteBuffer content) {
+        List<ByteBuffer> known = versions.getOrDefault(name, List.of());
+        List<ByteBuffer> kept = new ArrayList<>(known);
+        kept.remove(content);
+        kept.add(content);
+        if (kept.size() > MAX_VERSIONS) {
+            kept.remove(0);
+        }
+        versions.put(name, kept);
+        return kept.size() > known.size();
+    }
+
     private void replaceFile() throws IOException {
         ByteArrayOutputStream clean = new ByteArrayOutputStream();
-        classes.forEach((name, stored) -> clean.writeBytes(recordOf(name, stored)));
+        versions.values().forEach(contents -> contents.forEach(content -> clean.writeBytes(recordOf(content))));
         Path replacement = Files.createTempFile(file.getParent(), "new", ".tmp");
         try {
             Files.write(replacement, clean.toByteArray());
@@ -102,43 +100,80 @@ final class ClassArchive {
         }
     }
 
-    /** Returns a class by its name with dots, or null. */
-    Stored find(String name) {
-        return classes.get(name);
-    }
-
-    boolean has(String name) {
-        return classes.containsKey(name);
-    }
-
-    /** Adds an entry without content, unless it exists. */
-    synchronized void mark(String name) {
-        if (!has(name)) {
-            add(name, Stored.GENERATED, new byte[0]);
-        }
-    }
-
-    Stored add(String name, int source, byte[] bytes) {
-        Stored stored = new Stored(source, bytes, 0, bytes.length);
-        classes.put(name, stored);
-        if (file != null) {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-                channel.write(ByteBuffer.wrap(recordOf(name, stored)));
-            } catch (IOException e) {
-                // The class could not be saved, so the next run weaves it again.
-                return stored;
+    /** Returns the newest usable version of a class by its name with dots, or null. */
+    WovenClass find(String name, Predicate<WovenClass> isUsable) {
+        List<ByteBuffer> contents = versions.getOrDefault(name, List.of());
+        for (int index = contents.size() - 1; index >= 0; index--) {
+            WovenClass version = decode(contents.get(index).duplicate());
+            if (isUsable.test(version)) {
+                return version;
             }
         }
-        return stored;
+        return null;
     }
 
-    private static byte[] recordOf(String name, Stored stored) {
-        byte[] encoded = name.getBytes(StandardCharsets.UTF_8);
-        int length = Short.BYTES + encoded.length + Integer.BYTES + stored.length();
-        ByteBuffer record = ByteBuffer.allocate(HEADER + length).position(HEADER);
-        record.putShort((short) encoded.length).put(encoded);
-        record.putInt(stored.source()).put(stored.buffer(), stored.offset(), stored.length());
-        return record.rewind().putInt(length).putInt(checksum(record.slice(HEADER, length))).array();
+    void add(WovenClass woven) {
+        ByteBuffer content = encode(woven);
+        remember(woven.name(), content);
+        if (file != null) {
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                channel.write(ByteBuffer.wrap(recordOf(content)));
+            } catch (IOException e) {
+                // The class could not be saved, so the next run weaves it again.
+                return;
+            }
+        }
+    }
+
+    private static ByteBuffer encode(WovenClass woven) {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        write(content, woven.name());
+        content.writeBytes(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(woven.fingerprint()).putInt(woven.dependencies().size()).array());
+        woven.dependencies().forEach(name -> write(content, name));
+        woven.bytes().forEach((name, bytes) -> {
+            write(content, name);
+            write(content, bytes);
+        });
+        return ByteBuffer.wrap(content.toByteArray());
+    }
+
+    private static WovenClass decode(ByteBuffer content) {
+        String name = text(content);
+        long fingerprint = content.getLong();
+        List<String> dependencies = new ArrayList<>();
+        for (int left = content.getInt(); left > 0; left--) {
+            dependencies.add(text(content));
+        }
+        Map<String, byte[]> bytes = new TreeMap<>();
+        while (content.hasRemaining()) {
+            bytes.put(text(content), bytes(content));
+        }
+        return new WovenClass(name, dependencies, fingerprint, bytes);
+    }
+
+    private static void write(ByteArrayOutputStream content, String text) {
+        write(content, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void write(ByteArrayOutputStream content, byte[] bytes) {
+        content.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+        content.writeBytes(bytes);
+    }
+
+    private static String text(ByteBuffer content) {
+        return new String(bytes(content), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] bytes(ByteBuffer content) {
+        byte[] bytes = new byte[content.getInt()];
+        content.get(bytes);
+        return bytes;
+    }
+
+    private static byte[] recordOf(ByteBuffer content) {
+        return ByteBuffer.allocate(HEADER + content.remaining())
+                .putInt(content.remaining()).putInt(checksum(content.duplicate())).put(content.duplicate()).array();
     }
 
     private static int checksum(ByteBuffer bytes) {

@@ -4,63 +4,106 @@ import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.Classes;
 import dev.heddle.jvm.rewriting.Scope;
-import java.util.function.BiConsumer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Prepares the classes under test: weaves the few that the aspects advise, and rewrites all for the simulated JVM. */
+/**
+ * Prepares the classes under test: weaves the few that the aspects advise, and rewrites all for the simulated JVM.
+ * Records which other classes are looked up for each class. Thread-safe.
+ */
 final class ClassWeaver {
     private final Aspects aspects;
     private final Function<String, byte[]> classBytes;
-    private final BiConsumer<String, byte[]> generated;
+    private final Classes classes;
+    private final Fingerprints fingerprints;
+    private final Map<Object, SourceWeaver> bySource = new ConcurrentHashMap<>();
     final ClassRewriter rewriter;
-    private BiFunction<String, byte[], byte[]> weaver;
 
     /**
-     * @param classBytes returns the original bytes of a class by its name with slashes, or null
-     * @param scopes returns the scope of a class by its name with slashes
-     * @param generated receives the classes that weaving adds, by name with dots
+     * AspectJ's weaver for one jar or folder. AspectJ asks for each type only once, so a woven class must count as
+     * depending on all types that its weaver has asked for so far. If jars shared a weaver, the classes of one jar
+     * would depend on unrelated jars.
      */
-    ClassWeaver(
-            Aspects aspects, Function<String, byte[]> classBytes, Function<String, Scope> scopes,
-            BiConsumer<String, byte[]> generated) {
-        this.aspects = aspects;
-        this.classBytes = classBytes;
-        this.generated = generated;
-        rewriter = new ClassRewriter(Agent.HANDLERS, new Classes(classBytes, scopes));
-    }
+    private final class SourceWeaver {
+        private final Set<String> lookedUp = new HashSet<>();
+        private final Map<String, byte[]> generated = new HashMap<>();
+        private final BiFunction<String, byte[], byte[]> weaver = WeaverLoader.newWeaver(aspects.names(), name -> {
+            lookedUp.add(name);
+            return classBytes.apply(name);
+        }, generated::put);
 
-    /** Returns the woven bytes, or null. The weaver is slow to start, so it starts on demand. */
-    private synchronized byte[] weave(String name, byte[] bytes) {
-        weaver = weaver == null ? WeaverLoader.newWeaver(aspects.names(), classBytes, generated) : weaver;
-        try {
-            return weaver.apply(name, bytes);
-        } catch (RuntimeException e) {
-            throw new LoadingException("cannot weave " + name + ": " + e.getMessage()
-                    + "; leave its jar off the class path if the test does not need it, or report this", e);
+        /** Adds the woven class and the classes generated for it to the results, and extends its dependencies. */
+        synchronized void weave(String name, Map<String, byte[]> results, Set<String> dependencies) {
+            // The weaver remembers this class too, and will not ask for it.
+            lookedUp.add(name.replace('.', '/'));
+            generated.clear();
+            try {
+                byte[] woven = weaver.apply(name, results.get(name));
+                if (woven != null) {
+                    results.put(name, woven);
+                }
+            } catch (RuntimeException e) {
+                throw new LoadingException("cannot weave " + name + ": " + e.getMessage()
+                        + "; leave its jar off the class path if the test does not need it, or report this", e);
+            }
+            results.putAll(generated);
+            dependencies.addAll(lookedUp);
         }
     }
 
     /**
-     * Returns the bytes to define a class with.
+     * @param classBytes returns the original bytes of a class by its name with slashes, or null
+     * @param scopes returns the scope of a class by its name with slashes
+     */
+    ClassWeaver(
+            Aspects aspects, Function<String, byte[]> classBytes, Function<String, Scope> scopes,
+            Fingerprints fingerprints) {
+        this.aspects = aspects;
+        this.classBytes = classBytes;
+        this.fingerprints = fingerprints;
+        classes = new Classes(classBytes, scopes);
+        rewriter = new ClassRewriter(Agent.HANDLERS, classes);
+    }
+
+    /**
+     * Weaves and rewrites a class.
      *
      * @param name the name with dots
-     * @param source the jar or folder that holds the class, for messages
+     * @param source the jar or folder that holds the class
      */
-    byte[] prepare(String name, Object source, byte[] bytes) {
+    WovenClass prepare(String name, Object source, byte[] bytes) {
         int needed = ClassFile.javaVersion(bytes);
         if (needed > Runtime.version().feature()) {
             throw new LoadingException(name + " in " + source + " was compiled for Java " + needed
                     + ", but this is Java " + Runtime.version().feature() + "; run Heddle with JAVA_HOME set to a JDK "
                     + needed + " or newer, or compile with --release " + Runtime.version().feature());
         }
-        if (Origin.isHeddle(name)) {
-            return bytes;
+        String internalName = name.replace('.', '/');
+        Map<String, byte[]> results = new TreeMap<>(Map.of(name, bytes));
+        Set<String> lookedUp = new HashSet<>(Set.of(internalName));
+        if (!Origin.isHeddle(name)) {
+            if (aspects.joinPoints().occurIn(internalName, bytes)) {
+                // A weaver is slow to start, so it starts on demand.
+                bySource.computeIfAbsent(source, unknown -> new SourceWeaver()).weave(name, results, lookedUp);
+            }
+            results.put(name, rewrite(name, source, results.get(name), lookedUp));
         }
-        boolean advised = aspects.joinPoints().occurIn(name.replace('.', '/'), bytes);
-        byte[] woven = advised ? weave(name, bytes) : null;
+        // Only the JDK has classes in java.*, and its version is part of the name of each archive.
+        List<String> dependencies = lookedUp.stream().filter(other -> !other.startsWith("java/")).sorted().toList();
+        return new WovenClass(name, dependencies, fingerprints.of(dependencies), results);
+    }
+
+    /** Uses a new rewriter, because a rewriter remembers its conclusions and would not look their classes up again. */
+    private byte[] rewrite(String name, Object source, byte[] bytes, Set<String> lookedUp) {
         try {
-            return rewriter.rewrite(woven == null ? bytes : woven);
+            return new ClassRewriter(Agent.HANDLERS, classes.reportingTo(lookedUp::add)).rewrite(bytes);
         } catch (IllegalArgumentException e) {
             throw new LoadingException(name + " in " + source + " is not a valid class file"
                     + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")") + "; build it again", e);

@@ -81,6 +81,12 @@ final class JoinPoints {
                 || name.endsWith("$") && withCounters.stream().anyMatch(name::startsWith) && hasCounter(bytes);
     }
 
+    /** Returns true if {@link #requireAll} examines the class with this name, written with dots. */
+    boolean areRequiredIn(String className) {
+        String name = className.replace('.', '/');
+        return required.stream().anyMatch(point -> point.isIn(name));
+    }
+
     private static boolean hasCounter(byte[] bytes) {
         try {
             return ClassFile.read(bytes, COUNTERS::contains).mentionsMarker();

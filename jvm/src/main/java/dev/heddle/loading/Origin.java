@@ -21,6 +21,11 @@ enum Origin {
     /** The class path if it has the class, otherwise the parent. */
     CLASS_PATH_FIRST;
 
+    /** Returns true if a class comes from the class path whenever the class path has it. */
+    boolean prefersClassPath() {
+        return this == CLASS_PATH_ONLY || this == CLASS_PATH_FIRST;
+    }
+
     /** Returns the origin of a class. */
     static Origin of(String className) {
         if (SpecialCase.PLATFORM.appliesTo(className)) {

@@ -22,6 +22,11 @@ final class Scopes {
         hasLoggingBackend = LoggingBackend.MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
     }
 
+    /** Returns all that the scope of a class depends on, other than its name and the jar or folder that holds it. */
+    String settings() {
+        return library + " " + hasLoggingBackend;
+    }
+
     /** @param name the name of a class, with slashes */
     Scope of(String name) {
         if (name.startsWith("java/")) {

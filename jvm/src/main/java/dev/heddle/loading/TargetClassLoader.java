@@ -38,7 +38,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private final Scopes scopes;
     private final TargetClasses classes;
     private final Queue<Class<?>> ofClassPath = new ConcurrentLinkedQueue<>();
-    private final Map<Integer, ProtectionDomain> domains = new ConcurrentHashMap<>();
+    private final Map<Path, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
     /** The manifests of all jars, or null until they are needed. Each actor system reads them when it starts. */
     private volatile List<URL> manifests;
@@ -128,7 +128,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
             throw new ClassNotFoundException(name);
         }
         if (name.equals(LOGGING + "LoggerFactory")) {
-            return define(name, classes.addWoven(name, bytes));
+            return define(name, classes.ofParent(name, bytes));
         }
         return defineClass(name, bytes, 0, bytes.length);
     }
@@ -145,27 +145,26 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     /** Defines a class of the class path. Returns null if there is none. */
     private Class<?> define(String name) {
         classPath.requireOpen(name);
-        ClassArchive.Stored stored = classes.find(name);
-        return stored == null ? null : define(name, stored);
+        TargetClasses.Definition found = classes.find(name);
+        return found == null ? null : define(name, found);
     }
 
-    private Class<?> define(String name, ClassArchive.Stored stored) {
-        ProtectionDomain domain =
-                stored.isGenerated() ? null : domains.computeIfAbsent(stored.source(), this::domainOf);
-        Class<?> defined = defineClass(name, stored.buffer(), stored.offset(), stored.length(), domain);
+    private Class<?> define(String name, TargetClasses.Definition definition) {
+        ClassPathEntry source = definition.source();
+        ProtectionDomain domain = source == null ? null : domains.computeIfAbsent(source.path(), this::domainOf);
+        Class<?> defined = defineClass(name, definition.bytes(), 0, definition.bytes().length, domain);
         IdentityHashes.assignByName(defined);
-        if (!stored.isGenerated()) {
+        if (source != null) {
             ofClassPath.add(defined);
         }
         return defined;
     }
 
-    private ProtectionDomain domainOf(int source) {
-        ClassPathEntry entry = classPath.entries().get(source);
+    private ProtectionDomain domainOf(Path source) {
         try {
-            return new ProtectionDomain(new CodeSource(entry.path().toUri().toURL(), (Certificate[]) null), null);
+            return new ProtectionDomain(new CodeSource(source.toUri().toURL(), (Certificate[]) null), null);
         } catch (IOException e) {
-            throw ClassPath.unreadable(entry.path(), e);
+            throw ClassPath.unreadable(source, e);
         }
     }
 
@@ -177,8 +176,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private byte[] classBytes(String internalName) {
         String resource = internalName + ".class";
         Origin origin = Origin.of(internalName.replace('/', '.'));
-        boolean classPathFirst = origin == Origin.CLASS_PATH_ONLY || origin == Origin.CLASS_PATH_FIRST;
-        byte[] first = classPathFirst ? classPath.read(resource)
+        byte[] first = origin.prefersClassPath() ? classPath.read(resource)
                 : origin == Origin.REDEFINED ? Resources.bytes(getParent(), resource) : parentBytes(resource);
         if (first != null) {
             return first;

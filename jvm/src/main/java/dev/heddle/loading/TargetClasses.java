@@ -4,49 +4,55 @@ import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * The classes of a class path, woven at most once and kept in archives between runs.
+ * The classes of a class path, woven at most once and kept between runs in one archive for each jar or folder.
  *
- * <p>Weaving depends on more than the class: AspectJ looks at the supertypes of each type that a class mentions. So
- * the name of an archive is a checksum of all that the weaver can see: the class path, Heddle, AspectJ and the JDK.
- *
- * <p>Classes from folders, which change often, have a separate archive. Once the weaver of the jars looks up a type in
- * a package that also occurs in a folder, further classes from jars go to that archive too. The archive of the jars
- * lists the packages that were looked up, and is not used with folders that have one of them.
+ * <p>The name of an archive is a checksum of the jar or folder, Heddle, the JDK and the settings of the {@link Scopes}.
+ * The woven bytes of a class also depend on other classes, such as the supertypes of the types that it mentions. So
+ * each class is stored with the names that were looked up to weave it, and is used only if the {@link Fingerprints} of
+ * these names are unchanged.
  */
 final class TargetClasses {
+
+    /**
+     * The bytes to define a class with.
+     *
+     * @param source the jar or folder that holds the original, or null if the class is not on the class path
+     */
+    record Definition(ClassPathEntry source, byte[] bytes) {}
 
     /** One class from each jar, other than the adapter, whose code weaves or is called by woven classes. */
     private static final List<Class<?>> WEAVING_CODE =
             List.of(TargetClasses.class, Agent.class, ClassNode.class, SpecialCase.class);
     /** The checksums of Heddle's own jars and folders, which are computed once for each process. */
-    private static final Map<Path, String> OWN_CHECKSUMS = new ConcurrentHashMap<>();
+    private static final Map<Path, Long> OWN_CHECKSUMS = new ConcurrentHashMap<>();
 
-    /** Runs when this process first meets jars whose classes are not in the cache. */
+    /** Runs when this process first meets a combination of jars that the cache does not know. */
     static final AtomicReference<Runnable> BEFORE_WEAVING = new AtomicReference<>(() -> {});
-    /** The name of the archive entry that records that the check of {@link #checkOnce} has passed. */
-    private static final String CHECKED = "-checked";
-    /** The prefix of the archive entries that name the packages in which the weaver of the jars has looked. */
-    private static final String SEEN = "-seen ";
+    /** The archive entry that records that the check of {@link #checkOnce} has passed. */
+    private static final WovenClass CHECKED = new WovenClass("-checked", List.of(), 0, Map.of());
+    /** Stands for the checksum of a jar if a class comes from the parent loader. */
+    private static final long PARENT = 0;
 
     private final ClassPath classPath;
-    private final Set<String> folderClasses = new HashSet<>();
-    private final Set<String> folderPackages = new HashSet<>();
-    private final ClassArchive ofJars;
-    private final ClassArchive ofFolders;
-    private final ClassWeaver jarWeaver;
-    private final ClassWeaver folderWeaver;
-    private volatile boolean jarsSeeFolders;
+    private final JoinPoints joinPoints;
+    private final Path cache;
+    private final Fingerprints fingerprints;
+    private final ClassWeaver weaver;
+    /** The checksum of all that weaving depends on, other than classes. */
+    private final long settings;
+    private final Map<Long, ClassArchive> archives = new ConcurrentHashMap<>();
+    /** The classes that weaving has generated for the classes found so far, which alone refer to them. */
+    private final Map<String, byte[]> generated = new ConcurrentHashMap<>();
 
     /**
      * @param classBytes returns the unwoven bytes of a class by its name with slashes, or null
@@ -55,112 +61,90 @@ final class TargetClasses {
     TargetClasses(
             ClassPath classPath, Aspects aspects, Function<String, byte[]> classBytes, Scopes scopes, Path cache) {
         this.classPath = classPath;
-        classPath.entries().stream().filter(ClassPathEntry.Folder.class::isInstance)
-                .flatMap(ClassPathEntry::classes)
-                .forEach(resource -> {
-                    folderClasses.add(resource);
-                    folderPackages.add(packageOf(resource));
-                });
-        String jars = cache == null ? "" : checksumOfJars(aspects);
-        ClassArchive shared = ClassArchive.open(CacheFolder.archive(cache, jars));
-        jarsSeeFolders = folderPackages.stream().anyMatch(name -> shared.has(SEEN + name));
-        ofJars = jarsSeeFolders ? ClassArchive.open(null) : shared;
-        ofFolders = ClassArchive.open(CacheFolder.archive(cache, cache == null ? "" : checksumOfAll(jars)));
-        jarWeaver = new ClassWeaver(aspects, classBytes.compose(this::seenByJar), name -> scopes.of(seenByJar(name)),
-                (name, woven) -> archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven));
-        folderWeaver = new ClassWeaver(aspects, classBytes, scopes::of,
-                (name, woven) -> ofFolders.add(name, ClassArchive.Stored.GENERATED, woven));
+        this.cache = cache;
+        joinPoints = aspects.joinPoints();
+        fingerprints = new Fingerprints(classPath, classBytes);
+        weaver = new ClassWeaver(aspects, classBytes, scopes::of, fingerprints);
+        settings = cache == null ? 0 : checksumOfSettings(aspects, scopes);
     }
 
-    private String seenByJar(String name) {
-        if (folderPackages.contains(packageOf(name))) {
-            jarsSeeFolders = true;
-        } else {
-            archiveOfJar().mark(SEEN + packageOf(name));
-        }
-        return name;
-    }
-
-    /** Runs a check of the jars, unless it has passed for the same jars before. */
+    /**
+     * Runs the check of the join points, unless it has passed for the same jars before. Folders change often, so they
+     * count only if they hold a class that the check examines.
+     */
     void checkOnce(Runnable check) {
-        if (!ofJars.has(CHECKED) && !ofFolders.has(CHECKED)) {
+        Checksum checked = new Checksum().add(CHECKED.name());
+        classPath.entries().stream()
+                .filter(entry -> entry instanceof ClassPathEntry.Jar
+                        || entry.classes().map(ClassPath::className).anyMatch(joinPoints::areRequiredIn))
+                .forEach(entry -> checked.add(fingerprints.of(entry)));
+        ClassArchive archive = archive(checked.value());
+        if (archive.find(CHECKED.name(), any -> true) == null) {
             BEFORE_WEAVING.getAndSet(() -> {}).run();
             check.run();
-            archiveOfJar().mark(CHECKED);
+            archive.add(CHECKED);
         }
-    }
-
-    private ClassArchive archiveOfJar() {
-        return jarsSeeFolders ? ofFolders : ofJars;
     }
 
     /** Returns a class by its name with dots, or null if the class path has none. */
-    ClassArchive.Stored find(String name) {
+    Definition find(String name) {
+        if (generated.containsKey(name)) {
+            return new Definition(null, generated.get(name));
+        }
         String resource = TargetClassLoader.resourceOf(name);
-        boolean inFolder = folderClasses.contains(resource);
-        ClassArchive.Stored stored = inFolder ? null : ofJars.find(name);
-        if (stored == null) {
-            stored = ofFolders.find(name);
-        }
-        return stored == null ? prepare(name, resource, inFolder) : stored;
-    }
-
-    private ClassArchive.Stored prepare(String name, String resource, boolean inFolder) {
         ClassPathEntry entry = classPath.find(resource);
-        if (entry == null) {
-            return null;
-        }
-        byte[] bytes = (inFolder ? folderWeaver : jarWeaver).prepare(name, entry.path(), entry.read(resource));
-        ClassArchive archive = inFolder ? ofFolders : archiveOfJar();
-        return archive.add(name, classPath.indexOf(entry), bytes);
+        return entry == null ? null : new Definition(entry, woven(
+                name, fingerprints.of(entry), () -> weaver.prepare(name, entry.path(), entry.read(resource))));
     }
 
-    /** Weaves a class that only the parent loader has, and returns it; {@link #find} returns it from then on. */
-    ClassArchive.Stored addWoven(String name, byte[] bytes) {
-        byte[] woven = jarWeaver.prepare(name, "Heddle's jar", bytes);
-        return archiveOfJar().add(name, ClassArchive.Stored.GENERATED, woven);
+    /** Returns the woven form of a class that only the parent loader has. */
+    Definition ofParent(String name, byte[] bytes) {
+        return new Definition(null, woven(name, PARENT, () -> weaver.prepare(name, "Heddle's jar", bytes)));
+    }
+
+    /** @param source the checksum of the jar or folder that holds the class */
+    private byte[] woven(String name, long source, Supplier<WovenClass> weave) {
+        ClassArchive archive = archive(source);
+        WovenClass woven = archive.find(name, stored -> stored.fingerprint() == fingerprints.of(stored.dependencies()));
+        if (woven == null) {
+            woven = weave.get();
+            archive.add(woven);
+        }
+        woven.bytes().forEach((other, bytes) -> {
+            if (!other.equals(name)) {
+                generated.put(other, bytes);
+            }
+        });
+        return woven.bytes().get(name);
+    }
+
+    private ClassArchive archive(long source) {
+        return archives.computeIfAbsent(source, unknown -> ClassArchive.open(
+                CacheFolder.archive(cache, new Checksum().add(settings).add(source).toString())));
     }
 
     /** Returns a rewriter for classes that are not kept in the archives. */
     ClassRewriter rewriter() {
-        return folderWeaver.rewriter;
+        return weaver.rewriter;
     }
 
-    private static String packageOf(String name) {
-        return name.substring(0, name.lastIndexOf('/') + 1);
-    }
-
-    /** Returns the checksum of the JDK, Heddle and the jars. For folders, only the positions count. */
-    private String checksumOfJars(Aspects aspects) {
+    private static long checksumOfSettings(Aspects aspects, Scopes scopes) {
         Checksum sum = new Checksum()
-                .add(Runtime.version().toString()).add(System.getProperty("java.vm.vendor"));
+                .add(Runtime.version().toString()).add(System.getProperty("java.vm.vendor")).add(scopes.settings());
         Stream.concat(aspects.locations().stream(), WEAVING_CODE.stream().map(TargetClasses::locationOf))
                 .distinct()
                 .forEach(location -> sum.add(OWN_CHECKSUMS.computeIfAbsent(location, TargetClasses::checksumOf)));
-        for (ClassPathEntry entry : classPath.entries()) {
-            if (entry instanceof ClassPathEntry.Folder) {
-                sum.add("folder");
-            } else {
-                sum.add(entry);
-            }
-        }
-        return sum.toString();
-    }
-
-    private String checksumOfAll(String jars) {
-        Checksum sum = new Checksum().add(jars).add(jarsSeeFolders ? "with the jars" : "beside the jars");
-        classPath.entries().stream().filter(ClassPathEntry.Folder.class::isInstance).forEach(sum::add);
-        return sum.toString();
+        return sum.value();
     }
 
     private static Path locationOf(Class<?> type) {
         return Resources.location(type.getClassLoader(), TargetClassLoader.resourceOf(type.getName()));
     }
 
-    private static String checksumOf(Path location) {
+    private static long checksumOf(Path location) {
         ClassPathEntry entry = ClassPathEntry.open(location);
         try {
-            return new Checksum().add(entry).toString();
+            return new Checksum().add(entry).value();
         } finally {
             entry.close();
         }

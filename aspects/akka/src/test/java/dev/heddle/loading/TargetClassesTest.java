@@ -1,21 +1,21 @@
 package dev.heddle.loading;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.jvm.rewriting.Scope;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -24,11 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TargetClassesTest {
 
-    private static final String QUEUE = "package app; public class Queue extends %s {}";
     private static final String BUSY = "package app; public class Busy { public static void sleep(long millis) {} }";
-    private static final String WORKER = "package lib;"
-            + " public class Worker implements java.util.concurrent.Callable<Object> {"
-            + " public Object call() throws Exception { app.Queue.sleep(1); return null; } }";
 
     @TempDir
     Path folder;
@@ -78,14 +74,16 @@ class TargetClassesTest {
         classPath.addAll(TestClassPath.newestAkka());
 
         deliver(classPath, "hello");
-        assertEquals(2, archives().size());
+        int count = archives().size();
         long size = totalSize();
         deliver(classPath, "hello");
-        assertEquals(2, archives().size());
+        assertEquals(count, archives().size());
         writeSample(classes, "holla");
         compile(classes, Map.of("Busy", BUSY));
         deliver(classPath, "holla");
-        assertEquals(3, archives().size());
+        assertEquals(count + 1, archives().size());
+        Collections.swap(classPath, 1, 2);
+        deliver(classPath, "holla");
 
         // Akka's threads may load a few classes in one run and not in another.
         assertTrue(totalSize() < size * 1.1, "Akka was woven again: " + size + " bytes, now " + archives());
@@ -105,41 +103,23 @@ class TargetClassesTest {
         assertEquals(2, archives().size());
     }
 
-    /** Uses a library call that sleeps or not, depending on a supertype in the application's folder. */
     @Test
-    void dependOnSupertypesElsewhereOnTheClassPath() throws Exception {
-        Path classes = folder.resolve("classes");
-        Path jar = folder.resolve("lib.jar");
-        compile(classes, Map.of("Busy", BUSY, "Queue", QUEUE.formatted("Busy"), "Worker", WORKER));
-        try (OutputStream out = Files.newOutputStream(jar); JarOutputStream zip = new JarOutputStream(out)) {
-            zip.putNextEntry(new JarEntry("lib/Worker.class"));
-            zip.write(Files.readAllBytes(classes.resolve("lib/Worker.class")));
-        }
-        Files.delete(classes.resolve("lib/Worker.class"));
-        List<Path> classPath = new ArrayList<>(List.of(classes, jar));
-        classPath.addAll(TestClassPath.newestAkka());
+    void dependOnTheTypesThatAspectjKnowsFromEarlierClasses() {
+        try (ClassPath akka = ClassPath.open(TestClassPath.newestAkka())) {
+            ClassLoader parent = getClass().getClassLoader();
+            Function<String, byte[]> classBytes = name -> {
+                byte[] own = akka.read(name + ".class");
+                return own == null ? Resources.bytes(parent, name + ".class") : own;
+            };
+            ClassWeaver weaver = new ClassWeaver(Aspects.of(Library.AKKA, parent), classBytes,
+                    name -> Scope.FRAMEWORK, new Fingerprints(akka, classBytes));
+            weaver.prepare("akka.actor.UnstartedCell", "a jar", classBytes.apply("akka/actor/UnstartedCell"));
 
-        Path empty = Files.createDirectories(folder.resolve("empty"));
-        assertFalse(isAdvised(classPath.stream().map(path -> path.equals(classes) ? empty : path).toList()));
-        assertFalse(isAdvised(classPath));
-        compile(classes, Map.of("Queue", QUEUE.formatted("Thread")));
-        assertTrue(isAdvised(classPath));
-        compile(classes, Map.of("Busy", BUSY, "Queue", QUEUE.formatted("Busy")));
-        assertFalse(isAdvised(classPath));
-    }
+            List<String> dependencies = weaver
+                    .prepare("akka.dispatch.Dispatcher", "a jar", classBytes.apply("akka/dispatch/Dispatcher"))
+                    .dependencies();
 
-    private boolean isAdvised(List<Path> classPath) {
-        ClassPath opened = ClassPath.open(classPath);
-        try {
-            Aspects aspects = Aspects.of(Library.AKKA, getClass().getClassLoader());
-            ClassArchive.Stored worker = new TargetClasses(opened, aspects, name -> {
-                byte[] own = opened.read(name + ".class");
-                return own == null ? Resources.bytes(getClass().getClassLoader(), name + ".class") : own;
-            }, new Scopes(opened, Library.AKKA), folder.resolve("cache")).find("lib.Worker");
-            String text = new String(worker.buffer(), worker.offset(), worker.length(), StandardCharsets.ISO_8859_1);
-            return text.contains("dev/heddle/jvm/WaitCalls");
-        } finally {
-            opened.close();
+            assertTrue(dependencies.containsAll(List.of("akka/actor/UnstartedCell", "akka/actor/Cell")));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -16,15 +17,29 @@ import org.objectweb.asm.tree.FieldNode;
 public final class Classes {
     private final Function<String, byte[]> bytes;
     private final Function<String, Scope> scopes;
-    private final Map<String, Optional<ClassNode>> outlines = new ConcurrentHashMap<>();
+    private final Map<String, Optional<ClassNode>> outlines;
+    private final Consumer<String> lookups;
 
     /**
      * @param bytes returns the original bytes of a class by its name with slashes, or null
      * @param scopes returns the scope of a class by its name with slashes
      */
     public Classes(Function<String, byte[]> bytes, Function<String, Scope> scopes) {
+        this(bytes, scopes, new ConcurrentHashMap<>(), name -> {});
+    }
+
+    private Classes(
+            Function<String, byte[]> bytes, Function<String, Scope> scopes, Map<String, Optional<ClassNode>> outlines,
+            Consumer<String> lookups) {
         this.bytes = bytes;
         this.scopes = scopes;
+        this.outlines = outlines;
+        this.lookups = lookups;
+    }
+
+    /** Returns a view that reports each class that is looked up, even if it was read before or is missing. */
+    public Classes reportingTo(Consumer<String> lookups) {
+        return new Classes(bytes, scopes, outlines, lookups);
     }
 
     /** Returns these classes and one more, which no class path has. */
@@ -34,11 +49,13 @@ public final class Classes {
     }
 
     Scope scope(String name) {
+        lookups.accept(name);
         return scopes.apply(name);
     }
 
     /** Returns a class, or null if it is missing. Only enums and synthetic classes have their code. */
     ClassNode outline(String name) {
+        lookups.accept(name);
         Optional<ClassNode> known = outlines.get(name);
         if (known == null) {
             byte[] read = bytes.apply(name);
