@@ -8,8 +8,10 @@ import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -31,7 +33,9 @@ public final class Preemptions {
     private static final double UNSHARED_FACTOR = 0.1;
 
     private final World world;
-    private final List<Planned> planned = new ArrayList<>();
+    private final Set<Planned> planned = new LinkedHashSet<>();
+    /** The planned preemptions by their places. An order of a test class has hundreds, and each operation asks. */
+    private final Map<String, List<Planned>> plannedAt = new HashMap<>();
     /** The number of operations in the current step, by owner and place. */
     private final Map<Place, Integer> reached = new HashMap<>();
     private Rng rng;
@@ -58,6 +62,7 @@ public final class Preemptions {
 
     void clear() {
         planned.clear();
+        plannedAt.clear();
         left = 0;
     }
 
@@ -69,7 +74,9 @@ public final class Preemptions {
     }
 
     void plan(Preempt event) {
-        planned.add(new Planned(event));
+        Planned added = new Planned(event);
+        planned.add(added);
+        plannedAt.computeIfAbsent(event.place(), place -> new ArrayList<>()).add(added);
     }
 
     /**
@@ -85,7 +92,7 @@ public final class Preemptions {
 
     /** Returns the first planned preemption whose place has not been reached, or null. */
     public Preempt unreached() {
-        return planned.isEmpty() ? null : planned.get(0).event;
+        return planned.isEmpty() ? null : planned.iterator().next().event;
     }
 
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
@@ -123,11 +130,11 @@ public final class Preemptions {
 
     private boolean isPlanned(Endpoint owner, String place) {
         boolean due = false;
-        for (int i = planned.size() - 1; i >= 0; i--) {
-            Planned next = planned.get(i);
-            if (next.event.place().equals(place) && next.event.owner().equals(owner.name())
-                    && --next.occurrencesLeft == 0) {
-                planned.remove(i);
+        List<Planned> here = plannedAt.getOrDefault(place, List.of());
+        for (int i = here.size() - 1; i >= 0; i--) {
+            Planned next = here.get(i);
+            if (next.event.owner().equals(owner.name()) && --next.occurrencesLeft == 0) {
+                planned.remove(here.remove(i));
                 due = true;
             }
         }
