@@ -1,5 +1,8 @@
 package dev.heddle.probe;
 
+import java.lang.invoke.MethodHandles;
+
+import static java.lang.invoke.MethodType.methodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -41,19 +44,24 @@ enum FrameworkHook {
     },
     TESTNG_RUN("org/testng/TestRunner", "run", "()V", true) {
         @Override
-        void collect(Object runner, Object none, SelectedTests tests) {
-            List<Object> running = List.of((Object[]) call(runner, "getAllTestMethods"));
+        void collect(Object runner, Object none, SelectedTests tests) throws Throwable {
+            // Listing the members of the runner would need Guice, which is optional.
+            Class<?> methods = Class.forName("[Lorg.testng.ITestNGMethod;", false, runner.getClass().getClassLoader());
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(runner.getClass(), MethodHandles.lookup());
+            Object[] running = (Object[]) lookup.bind(runner, "getAllTestMethods", methodType(methods)).invoke();
+            Object excluded = lookup.bind(runner, "getExcludedMethods", methodType(Collection.class)).invoke();
             for (Object method : running) {
                 Class<?> type = (Class<?>) call(call(method, "getTestClass"), "getRealClass");
                 tests.add(null, type.getName(), (String) call(method, "getMethodName"), true);
             }
-            for (Object method : (Iterable<?>) call(runner, "getExcludedMethods")) {
+            for (Object method : (Iterable<?>) excluded) {
                 if ((boolean) call(method, "isTest") && call(method, "getInstance") != null) {
                     String className = call(method, "getInstance").getClass().getName();
                     tests.add(null, className, (String) call(method, "getMethodName"), false);
                 }
             }
-            set(runner, "m_endDate", new Date());
+            // The reporters of TestNG need the time at which the tests have ended.
+            lookup.findSetter(runner.getClass(), "m_endDate", Date.class).invoke(runner, new Date(0));
         }
     },
     SCALATEST_RUN("org/scalatest/tools/SuiteRunner", "run", "()V", true) {
@@ -79,7 +87,7 @@ enum FrameworkHook {
     }
 
     /** @param argument the method's argument, or its receiver if it has none */
-    abstract void collect(Object receiver, Object argument, SelectedTests tests);
+    abstract void collect(Object receiver, Object argument, SelectedTests tests) throws Throwable;
 
     private static void collectDescriptor(Object descriptor, SelectedTests tests, boolean runs) {
         Collection<?> children = (Collection<?>) call(descriptor, "getChildren");
@@ -158,7 +166,7 @@ enum FrameworkHook {
             }
             throw new NoSuchMethodException(name);
         } catch (ReflectiveOperationException e) {
-            throw unsupported(receiver, name, e);
+            throw new IllegalStateException("cannot use " + receiver.getClass().getName() + "." + name, e);
         }
     }
 
@@ -168,22 +176,7 @@ enum FrameworkHook {
             field.setAccessible(true);
             return field.get(receiver);
         } catch (ReflectiveOperationException e) {
-            throw unsupported(receiver, name, e);
+            throw new IllegalStateException("cannot use " + receiver.getClass().getName() + "." + name, e);
         }
-    }
-
-    private static void set(Object receiver, String name, Object value) {
-        try {
-            Field field = receiver.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            field.set(receiver, value);
-        } catch (ReflectiveOperationException e) {
-            throw unsupported(receiver, name, e);
-        }
-    }
-
-    private static IllegalStateException unsupported(Object receiver, String member, Exception cause) {
-        return new IllegalStateException("Heddle cannot list the tests of this version of the test framework ("
-                + receiver.getClass().getName() + "." + member + "); please report this", cause);
     }
 }

@@ -108,7 +108,13 @@ public final class Probe {
     /** Called at the beginning of the method of a {@link FrameworkHook}. */
     public static synchronized void enter(String name, Object receiver, Object argument) throws IOException {
         FrameworkHook hook = FrameworkHook.valueOf(name);
-        hook.collect(receiver, argument, TESTS);
+        try {
+            hook.collect(receiver, argument, TESTS);
+        } catch (Throwable e) {
+            // A framework would catch the exception, and its tests would be left out without a word.
+            System.err.println("Heddle cannot list the tests of this test framework; please report this: " + e);
+            Runtime.getRuntime().halt(1);
+        }
         if (hook.runsTests) {
             Stream.of(receiver, argument).map(value -> value.getClass().getProtectionDomain().getCodeSource())
                     .filter(source -> source != null && source.getLocation() != null)

@@ -1,5 +1,7 @@
 package dev.heddle.maven;
 
+import java.util.stream.Collectors;
+
 import dev.heddle.jvm.agent.AgentJar;
 import dev.heddle.probe.Probe;
 import dev.heddle.probe.TestLaunch;
@@ -84,8 +86,9 @@ record TestRunner(Plugin plugin, String goal, String id) {
             configure(execution, "argLine", (argLine(session, execution) + " \"" + agent + "\"").strip());
             plugins.executeMojo(session, execution);
         } catch (Exception e) {
-            throw new MojoExecutionException(name() + " could not list its tests; see above. It needs Java 17 or newer"
-                    + " for that: " + e.getMessage(), e);
+            throw new MojoExecutionException(name() + " could not list its tests, for which its JVM needs Java 17 or"
+                    + " newer: " + Objects.toString(e.getMessage(), "").lines().filter(line -> !line.startsWith("\tat "))
+                            .collect(Collectors.joining(System.lineSeparator())), e);
         }
         return Files.exists(result) ? Optional.of(TestLaunch.read(result)) : Optional.empty();
     }
