@@ -1,5 +1,7 @@
 package dev.heddle.examples.existing.kits;
 
+import akka.actor.typed.javadsl.Receive;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -7,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -14,6 +17,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.Props;
 import org.apache.pekko.remote.artery.GracefulShutdownQuarantinedEvent;
 import org.apache.pekko.testkit.TestActors;
 import org.apache.pekko.testkit.javadsl.TestKit;
@@ -35,6 +39,19 @@ class RemotingTest {
 
     enum Transport {
         ARTERY, CLASSIC
+    }
+
+    /** Delays the shutdown of the transport, which could otherwise overtake the last messages of another actor. */
+    static class SlowToStop extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return emptyBehavior();
+        }
+
+        @Override
+        public void postStop() throws InterruptedException {
+            Thread.sleep(1_000);
+        }
     }
 
     /** The failure detector is too slow to report a stopped system within the patience of these tests. */
@@ -119,6 +136,7 @@ class RemotingTest {
         ActorSystem server = start("server", Transport.ARTERY);
         TestKit probe = new TestKit(client);
         ActorRef echo = probe.watch(echo(client, server));
+        server.actorOf(Props.create(SlowToStop.class));
         // Nothing tells when the watch has arrived.
         probe.expectNoMessage(Duration.ofSeconds(2));
 
