@@ -1,8 +1,8 @@
 package dev.heddle.probe;
 
-import java.lang.invoke.MethodHandles;
-
 import static java.lang.invoke.MethodType.methodType;
+
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -60,8 +60,10 @@ enum FrameworkHook {
                     tests.add(null, className, (String) call(method, "getMethodName"), false);
                 }
             }
-            // The reporters of TestNG need the time at which the tests have ended.
-            lookup.findSetter(runner.getClass(), "m_endDate", Date.class).invoke(runner, new Date(0));
+            // The reporters of TestNG need the times at which the tests have begun and ended.
+            for (String field : List.of("m_startDate", "m_endDate")) {
+                lookup.findSetter(runner.getClass(), field, Date.class).invoke(runner, new Date(0));
+            }
         }
     },
     SCALATEST_RUN("org/scalatest/tools/SuiteRunner", "run", "()V", true) {

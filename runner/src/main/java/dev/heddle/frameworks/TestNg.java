@@ -6,6 +6,7 @@ import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import java.lang.reflect.Method;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -18,14 +19,16 @@ import org.testng.IMethodInstance;
 import org.testng.IMethodInterceptor;
 import org.testng.ITestContext;
 import org.testng.ITestListener;
+import org.testng.ITestNGListener;
 import org.testng.ITestNGMethod;
 import org.testng.ITestResult;
+import org.testng.TestListenerAdapter;
 import org.testng.TestNG;
 import org.testng.annotations.Factory;
 import org.testng.annotations.Test;
 import org.testng.internal.TestResult;
 
-/** TestNG 7. Each class runs as a suite of its own. */
+/** TestNG 6 and 7. Each class runs as a suite of its own. */
 final class TestNg implements TestFramework {
     @Override
     public boolean hasTests(Class<?> type) {
@@ -46,8 +49,20 @@ final class TestNg implements TestFramework {
         suite.setVerbose(0);
         suite.setTestClasses(new Class<?>[] {type});
         suite.setMethodInterceptor(new Planner(selection, progress));
-        suite.addListener(new Reporter(progress));
+        addListener(suite, new Reporter(progress));
         suite.run();
+    }
+
+    /** The type of the parameter differs between versions. */
+    private static void addListener(TestNG suite, Reporter listener) {
+        try {
+            Method add = Stream.of(TestNG.class.getMethods()).filter(method -> method.getName().equals("addListener"))
+                    .filter(method -> method.getParameterTypes()[0].isAssignableFrom(ITestNGListener.class))
+                    .max(Comparator.comparing(method -> method.getParameterTypes()[0].isInterface())).orElseThrow();
+            add.invoke(suite, listener);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of TestNG is not supported", e);
+        }
     }
 
     /** Keeps the selected methods, and the methods without which TestNG would not run them. */
@@ -78,12 +93,17 @@ final class TestNg implements TestFramework {
 
         /** Returns true if a pattern fits a method. Its class may differ, because a subclass may override it. */
         private static boolean names(String pattern, ITestNGMethod method) {
-            return pattern.endsWith("." + method.getMethodName()) || method.getQualifiedName().matches(pattern);
+            return pattern.endsWith("." + method.getMethodName())
+                    || (method.getRealClass().getName() + "." + method.getMethodName()).matches(pattern);
         }
     }
 
     /** Synchronized, because a class can ask for a pool of threads. */
-    private static final class Reporter implements ITestListener, IConfigurationListener {
+    private static final class Reporter extends TestListenerAdapter {
+        /** True from version 7 on. */
+        private static final boolean NUMBERS_ROWS =
+                Stream.of(ITestNGMethod.class.getMethods()).anyMatch(method -> method.getName().equals("isDataDriven"));
+
         private final TestProgress progress;
         private final Map<ITestResult, String> names = new IdentityHashMap<>();
 
@@ -97,14 +117,16 @@ final class TestNg implements TestFramework {
         private synchronized String name(ITestResult result) {
             return names.computeIfAbsent(result, unnamed -> {
                 String row = row(result);
-                return isRepeated(result) ? row + "[" + repetitions.merge(row, 1, Integer::sum) + "]" : row;
+                boolean isUnnumberedRow = result.getParameters().length > 0 && !NUMBERS_ROWS;
+                return isUnnumberedRow || isRepeated(result) ? row + "[" + repetitions.merge(row, 1, Integer::sum) + "]"
+                        : row;
             });
         }
 
         /** Returns the method's name, with the number of its data provider's row. Rows may start in any order. */
         private static String row(ITestResult result) {
             String method = result.getMethod().getMethodName();
-            return result.getMethod().isDataDriven() && result instanceof TestResult numbered
+            return NUMBERS_ROWS && result.getMethod().isDataDriven() && result instanceof TestResult numbered
                     ? method + "[" + (numbered.getParameterIndex() + 1) + "]"
                     : method;
         }

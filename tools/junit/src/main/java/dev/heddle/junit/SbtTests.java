@@ -45,7 +45,9 @@ public final class SbtTests implements Framework {
     public Fingerprint[] fingerprints() {
         return new Fingerprint[] {
             new Subclass("org.scalatest.Suite", false, true), new Subclass("munit.Suite", false, true),
-            new Annotated("org.junit.Test", false), new Annotated("org.junit.jupiter.api.Test", false)};
+            new Subclass("org.specs2.specification.core.SpecificationStructure", false, false),
+            new Annotated("org.testng.annotations.Test", false), new Annotated("org.junit.Test", false),
+            new Annotated("org.junit.jupiter.api.Test", false)};
     }
 
     @Override

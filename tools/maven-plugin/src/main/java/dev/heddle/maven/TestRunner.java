@@ -1,7 +1,5 @@
 package dev.heddle.maven;
 
-import java.util.stream.Collectors;
-
 import dev.heddle.jvm.agent.AgentJar;
 import dev.heddle.probe.Probe;
 import dev.heddle.probe.TestLaunch;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.LifecycleExecutor;
 import org.apache.maven.model.Plugin;
@@ -87,8 +86,10 @@ record TestRunner(Plugin plugin, String goal, String id) {
             plugins.executeMojo(session, execution);
         } catch (Exception e) {
             throw new MojoExecutionException(name() + " could not list its tests, for which its JVM needs Java 17 or"
-                    + " newer: " + Objects.toString(e.getMessage(), "").lines().filter(line -> !line.startsWith("\tat "))
-                            .collect(Collectors.joining(System.lineSeparator())), e);
+                    + " newer: "
+                    + Objects.toString(e.getMessage(), "").lines().filter(line -> !line.startsWith("\tat "))
+                            .collect(Collectors.joining(System.lineSeparator())),
+                    e);
         }
         return Files.exists(result) ? Optional.of(TestLaunch.read(result)) : Optional.empty();
     }
