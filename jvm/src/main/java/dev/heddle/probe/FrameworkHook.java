@@ -11,6 +11,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 /**
  * The methods by which test frameworks run or filter tests. The frameworks are reached by reflection, because the
  * agent's class loader may not see them.
@@ -19,6 +20,7 @@ enum FrameworkHook {
     PLATFORM_RUN("", "execute", "(Lorg/junit/platform/engine/ExecutionRequest;)V", true) {
         @Override
         void collect(Object engine, Object request, SelectedTests tests) {
+            exportParameters(call(request, "getConfigurationParameters"));
             for (Object child : (Iterable<?>) call(call(request, "getRootTestDescriptor"), "getChildren")) {
                 collectDescriptor(child, tests, true);
             }
@@ -91,6 +93,19 @@ enum FrameworkHook {
     /** @param argument the method's argument, or its receiver if it has none */
     abstract void collect(Object receiver, Object argument, SelectedTests tests) throws Throwable;
 
+    /** Turns the parameters that a build tool has given to JUnit into system properties, which JUnit also reads. */
+    private static void exportParameters(Object parameters) {
+        // Before version 1.9 of the platform, they cannot be listed.
+        if (Stream.of(parameters.getClass().getMethods()).anyMatch(method -> method.getName().equals("keySet"))) {
+            for (Object key : (Iterable<?>) call(parameters, "keySet")) {
+                if (key.toString().startsWith("junit.")) {
+                    ((Optional<?>) call(parameters, "get", key))
+                            .ifPresent(value -> System.setProperty(key.toString(), value.toString()));
+                }
+            }
+        }
+    }
+
     private static void collectDescriptor(Object descriptor, SelectedTests tests, boolean runs) {
         Collection<?> children = (Collection<?>) call(descriptor, "getChildren");
         Object source = source(descriptor, "MethodSource");
@@ -100,13 +115,20 @@ enum FrameworkHook {
         }
         String inner = null;
         String outer = null;
+        String topLevel = null;
         for (Object at = descriptor; at != null; at = ((Optional<?>) call(at, "getParent")).orElse(null)) {
             Object named = source(at, inner == null ? "(Method|Class)Source" : "ClassSource");
             String name = named == null ? null : (String) call(named, "getClassName");
             inner = inner == null ? name : inner;
             outer = name != null && inner.startsWith(name + "$") ? name : outer;
+            topLevel = topLevel == null && name != null && !name.contains("$") ? name : topLevel;
         }
-        if (source != null) {
+        if (outer == null && topLevel != null && !topLevel.equals(inner)) {
+            // A nested class that a test class has inherited runs only as a part of that class.
+            if (runs) {
+                tests.add(null, topLevel, SelectedTests.UNNAMED, true);
+            }
+        } else if (source != null) {
             tests.add(outer, inner, (String) call(source, "getMethodName"), runs);
         } else if (runs && inner != null) {
             tests.add(outer, inner, SelectedTests.UNNAMED, true);
@@ -139,6 +161,9 @@ enum FrameworkHook {
         if (className.equals("org.scalatest.tools.DiscoverySuite")) {
             elements(call(suite, "nestedSuites")).forEach(nested -> collectSuite(nested, filter, tests));
             return;
+        }
+        if (!elements(call(suite, "nestedSuites")).isEmpty()) {
+            tests.add(null, className, SelectedTests.UNNAMED, true);
         }
         Object names = call(suite, "testNames");
         elements(names).forEach(test -> tests.add(null, className, (String) test, false));

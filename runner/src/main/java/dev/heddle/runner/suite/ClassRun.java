@@ -76,7 +76,7 @@ final class ClassRun {
 
     private List<TestVerdict> compared(TestExecutor executor) {
         ClassVerdicts.Result result = verdicts.of(search, executor);
-        if (!result.repeatable() && !stopped.getAsBoolean() && !files.options().plan().isTimed()) {
+        if (!result.repeatable() && !stopped.getAsBoolean()) {
             // Another class may have caused the failure, through the static state of a library.
             executor.reload();
             ClassSearch again = new ClassSearch(selection, files.options(), stopped);

@@ -130,9 +130,10 @@ public final class EmbeddedSuite {
         }
         Class<?> first = classes.keySet().iterator().next();
         SuiteOptions options = options(first, executions, settings);
-        List<String> own = settings.get("share").map(Share::parse).orElse(Share.WHOLE)
-                .select(classes.keySet().stream().map(Class::getName).toList());
-        List<TestSelection> selected = classes.keySet().stream().filter(type -> own.contains(type.getName()))
+        Share share = settings.get("share").map(Share::parse).orElse(Share.WHOLE);
+        // This JVM may see only some classes of the build, so the part of a class must not depend on the others.
+        List<TestSelection> selected = classes.keySet().stream()
+                .filter(type -> !share.select(List.of(type.getName())).isEmpty())
                 .map(type -> new TestSelection(type.getName(), classes.get(type))).toList();
         Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
         try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {

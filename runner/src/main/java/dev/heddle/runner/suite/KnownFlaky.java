@@ -87,14 +87,16 @@ public record KnownFlaky(Path file, SortedMap<String, String> orders, boolean gr
      * @return a line for the user
      */
     public String update(List<TestVerdict> verdicts) {
-        SortedMap<String, String> updated = new TreeMap<>(orders);
+        // Another JVM of the same build may have added its tests since this one has read the file.
+        SortedMap<String, String> updated = read(file.toAbsolutePath().getParent(), false).orders;
         try {
             for (TestVerdict verdict : verdicts) {
                 if (verdict.outcome() == TestVerdict.Kind.FIXED) {
                     updated.remove(key(verdict.name()));
                 } else if (verdict.outcome() == TestVerdict.Kind.KNOWN) {
                     Path schedule = verdict.files() == null ? null : verdict.files().schedule();
-                    updated.put(key(verdict.name()), schedule == null ? "" : Files.readString(schedule).strip());
+                    String earlier = updated.getOrDefault(key(verdict.name()), "");
+                    updated.put(key(verdict.name()), schedule == null ? earlier : Files.readString(schedule).strip());
                 }
             }
             if (updated.isEmpty() && !Files.exists(file)) {

@@ -18,6 +18,8 @@ final class OrderQueue {
     /** The remaining time of a class below which it does not pay that another worker loads the class. */
     private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final long POLL_MILLIS = 100;
+
     private final OrderPlan plan;
     private final BooleanSupplier stopped;
     private final LongSupplier clock;
@@ -70,7 +72,8 @@ final class OrderQueue {
         }
         Work work = choose();
         while (work == null && !entries.isEmpty()) {
-            wait();
+            // The time may run out, or the run be stopped, while no other worker is left to tell.
+            wait(POLL_MILLIS);
             work = choose();
         }
         return work;

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +50,12 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
                 }
             }
         }
-        String name = "tests-" + share.number() + "-of-" + share.of() + ".txt";
-        return RunDirectory.writeWhole(folder.resolve(name), text.toString());
+        return RunDirectory.writeWhole(file(folder, share), text.toString());
+    }
+
+    /** Returns the file of a part in a folder. */
+    public static Path file(Path folder, Share share) {
+        return folder.resolve("tests-" + share.number() + "-of-" + share.of() + ".txt");
     }
 
     private static Path within(Path folder, Path file) {
@@ -64,18 +70,19 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
      */
     public static List<TestVerdict> merge(List<Path> files, boolean complete) {
         List<SuiteResults> parts = files.stream().map(SuiteResults::read).toList();
-        Map<Share, Long> counts =
-                parts.stream().collect(Collectors.groupingBy(SuiteResults::share, Collectors.counting()));
+        Set<Share> present = parts.stream().map(SuiteResults::share).collect(Collectors.toSet());
         for (SuiteResults part : complete ? parts : List.<SuiteResults>of()) {
             for (int number = 1; number <= part.share.of(); number++) {
-                // Each module has a file for each part.
-                if (counts.getOrDefault(new Share(number, part.share.of()), 0L) < counts.get(part.share)) {
+                if (!present.contains(new Share(number, part.share.of()))) {
                     throw new UsageException("a result of part " + number + " of " + part.share.of()
                             + " is missing; run that part, and name its folder too");
                 }
             }
         }
+        // A folder that was used for several parts, and copied after each, has the same verdicts twice.
+        Set<Object> seen = new HashSet<>();
         return parts.stream().flatMap(part -> part.verdicts.stream())
+                .filter(verdict -> seen.add(List.of(verdict.name(), verdict.outcome(), verdict.executions())))
                 .sorted(Comparator.comparing(TestVerdict::className)).toList();
     }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ class WholeBuildTest {
     private static final Queue<TestExecutor> EXECUTORS = new ConcurrentLinkedQueue<>();
 
     private final List<TestVerdict> told = new ArrayList<>();
+    private final List<String> notes = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path folder;
@@ -51,7 +53,13 @@ class WholeBuildTest {
     private Map<String, TestVerdict> run(String name, OrderPlan plan, KnownFlaky known, int jobs) {
         SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(),
                 known, folder.resolve("out"), Path::toString);
-        return new SuiteRun(options, new RunListener() {}, RunControl.NONE, EXECUTORS)
+        RunListener listener = new RunListener() {
+            @Override
+            public void note(String message) {
+                notes.add(message);
+            }
+        };
+        return new SuiteRun(options, listener, RunControl.NONE, EXECUTORS)
                 .run(List.of(TestSelection.parse(PACKAGE + name)), jobs, new SuiteRun.Verdicts() {
                     @Override
                     public void known(TestVerdict verdict) {
@@ -87,6 +95,13 @@ class WholeBuildTest {
     void eachTestRunsInTheFixedOrderEvenIfTheTimeIsOver() {
         assertEquals(List.of(1, 1, 1, 1), run("Mixed", new OrderPlan(1, null, 30, 1)).values().stream()
                 .map(verdict -> verdict.executions().count()).toList());
+    }
+
+    @Test
+    void concurrentTestsThatGotNoTimeAreMentioned() {
+        run("Mixed", new OrderPlan(1, null, 30, 1));
+
+        assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
     }
 
     @Test
@@ -164,7 +179,7 @@ class WholeBuildTest {
         Path first = new SuiteResults(new Share(1, 2), List.of(flaky)).write(folder);
         Path second = new SuiteResults(new Share(2, 2), List.of()).write(folder);
 
-        assertEquals(List.of(flaky), SuiteResults.merge(List.of(first, second), true));
+        assertEquals(List.of(flaky), SuiteResults.merge(List.of(first, first, second), true));
         assertEquals("a result of part 2 of 2 is missing; run that part, and name its folder too",
                 assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first), true)).getMessage());
     }

@@ -37,7 +37,10 @@ final class MergeCommand extends Subcommand {
     public Integer call() {
         List<Path> files = files(PartFile::isName);
         List<Path> ofTests = files(SuiteResults::isName);
-        if (files.isEmpty() && !ofTests.isEmpty()) {
+        if (!files.isEmpty() && !ofTests.isEmpty()) {
+            throw new UsageException("the folders have results of both 'fuzz' (" + files.get(0) + ") and 'test' ("
+                    + ofTests.get(0) + "); merge each kind by itself");
+        } else if (!ofTests.isEmpty()) {
             return mergeTests(ofTests);
         } else if (files.isEmpty()) {
             throw new UsageException("there is no result of 'fuzz --share' or 'test' in " + folders.get(0)

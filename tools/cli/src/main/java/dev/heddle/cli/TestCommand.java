@@ -116,6 +116,10 @@ final class TestCommand extends Subcommand {
         RunFiles.requireWritable(out.toString());
         Share part = share == null ? Share.WHOLE : Share.parse(share);
         SuiteOptions options = options(paths);
+        if (schedule == null) {
+            // If this run does not end, the result of an earlier run must not stand for it.
+            SuiteResults.file(out, part).toFile().delete();
+        }
         List<TestSelection> all = schedule != null ? List.of(SuiteOptions.subject(options.kept().get(0)))
                 : selected != null ? TestDiscovery.read(selected) : discover(paths);
         List<String> own = part.select(all.stream().map(TestSelection::className).toList());
@@ -159,7 +163,7 @@ final class TestCommand extends Subcommand {
         try {
             results.write(out);
         } catch (IOException e) {
-            output().remark("cannot write the results for 'merge': " + FileErrors.words(e));
+            throw new UsageException("cannot write the results to " + out + ": " + FileErrors.words(e), e);
         }
     }
 

@@ -11,7 +11,7 @@ import org.eclipse.aether.SessionData;
 /** The results of the goal {@code test} in the modules of one build, and the time that is left. Thread-safe. */
 final class BuildResults {
     private final Set<String> ended = new HashSet<>();
-    private final List<Path> folders = new ArrayList<>();
+    private final List<Path> files = new ArrayList<>();
     private long spentNanos;
     private boolean tried;
     private boolean checked;
@@ -27,11 +27,11 @@ final class BuildResults {
     /**
      * Records a run of Heddle.
      *
-     * @param folder the folder of its results
+     * @param file the file of its results
      * @param hasChecked true if a test has passed or failed
      */
-    synchronized void add(Path folder, boolean hasChecked, long nanos) {
-        folders.add(folder);
+    synchronized void add(Path file, boolean hasChecked, long nanos) {
+        files.add(file);
         checked |= hasChecked;
         spentNanos += nanos;
     }
@@ -52,7 +52,7 @@ final class BuildResults {
      *
      * @param expected the number of modules in which the goal runs
      */
-    synchronized boolean isLast(String module, boolean skipped, long expected) {
+    synchronized boolean recordEnd(String module, boolean skipped, long expected) {
         tried |= !skipped;
         return ended.add(module) && ended.size() == expected;
     }
@@ -62,7 +62,7 @@ final class BuildResults {
         return tried && !checked;
     }
 
-    synchronized List<Path> folders() {
-        return List.copyOf(folders);
+    synchronized List<Path> files() {
+        return List.copyOf(files);
     }
 }

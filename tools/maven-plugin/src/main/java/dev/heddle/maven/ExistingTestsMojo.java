@@ -140,7 +140,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-            results().add(folder, exit != USAGE && (share != null || result.objects("tests").stream()
+            Path saved = folder.resolve("tests-" + (share == null ? "1/1" : share).replace("/", "-of-") + ".txt");
+            results().add(saved, exit != USAGE && (share != null || result.objects("tests").stream()
                     .anyMatch(verdict -> !verdict.text("outcome").matches("rejected|skipped"))),
                     WallClock.nanos() - startNanos);
             return Optional.of(result);
@@ -217,16 +218,16 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     /** Ends the goal in this module. The last module sums up the whole build. */
     private void end(boolean skipped) throws IOException, MojoFailureException {
-        if (!results().isLast(project().getId(), skipped, modulesWithGoal())) {
+        if (!results().recordEnd(project().getId(), skipped, modulesWithGoal())) {
             return;
         } else if (results().isUnchecked()) {
             throw new MojoFailureException("no test was checked: all were rejected or skipped, or there are none; see"
                     + " above, or leave the goal out with -Dheddle.skip");
         }
-        if (modules().size() > 1 && schedule == null && !results().folders().isEmpty()) {
+        if (modules().size() > 1 && schedule == null && !results().files().isEmpty()) {
             Path folder = Path.of(session().getExecutionRootDirectory(), "target", "heddle", goalName() + "-summary");
             ResultJson all = heddle(new Options("merge", "--partial").put("--out", folder)
-                    .add(results().folders().stream().map(Path::toString).toList()));
+                    .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + all.text("message") + "; as Markdown in " + all.text("markdown"));
             requirePassed(all);
         }

@@ -13,22 +13,22 @@ class BuildResultsTest {
 
     @Test
     void aBuildIsUncheckedIfNoModuleHasCheckedATest() {
-        assertFalse(results.isLast("model", false, 2));
-        assertTrue(results.isLast("service", true, 2));
+        assertFalse(results.recordEnd("model", false, 2));
+        assertTrue(results.recordEnd("service", true, 2));
         assertTrue(results.isUnchecked());
     }
 
     @Test
     void oneModuleWithATestIsEnough() {
         results.add(Path.of("model"), true, 1);
-        results.isLast("model", false, 2);
-        results.isLast("service", false, 2);
+        results.recordEnd("model", false, 2);
+        results.recordEnd("service", false, 2);
         assertFalse(results.isUnchecked());
     }
 
     @Test
     void aBuildMaySkipTheGoal() {
-        assertTrue(results.isLast("model", true, 1));
+        assertTrue(results.recordEnd("model", true, 1));
         assertFalse(results.isUnchecked());
     }
 
@@ -37,7 +37,7 @@ class BuildResultsTest {
         Map<String, Long> sizes = Map.of("model", 2L, "service", 6L, "web", 2L);
         assertEquals(200, results.nanosFor("model", 1000, sizes));
         results.add(Path.of("model"), true, 40);
-        results.isLast("model", false, 3);
+        results.recordEnd("model", false, 3);
         assertEquals(720, results.nanosFor("service", 1000, sizes));
     }
 }
