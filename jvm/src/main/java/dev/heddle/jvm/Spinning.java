@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ final class Spinning {
     /** The cost of an operation by which a loop may be looking for a change, and that of reading a clock. */
     static final int POLL_NANOS = 50;
     static final int CLOCK_NANOS = 200;
+    /** The costs of {@link Thread#onSpinWait} and of {@link Thread#yield}. */
+    static final int SPIN_NANOS = 400;
+    static final int YIELD_NANOS = 5_000;
 
     /** The charge at which a thread first pauses, and the pause of a thread that gives way. */
     private static final long FIRST_PAUSE_NANOS = 500_000;
@@ -22,15 +26,11 @@ final class Spinning {
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
-    /** The charge after which a loop counts as waiting. Its pauses then grow faster than its charges. */
-    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     /**
-     * The virtual time after which the loop of a handler or task counts as endless. A thread of the application may
-     * poll forever.
+     * The virtual time that the loop of a handler or task may take, as a multiple of its limit of CPU time. A thread of
+     * the application may poll forever.
      */
-    private static final long ENDLESS_SECONDS = 60;
-
+    private static final int LIMIT_FACTOR = 6;
     private static final int VISITS_IN_LOOP = 5;
 
     private final SimulatedThread thread;
@@ -71,13 +71,17 @@ final class Spinning {
             if (isInLoop()) {
                 pause(FIRST_PAUSE_NANOS);
             }
-            dueNanos = pausedNanos < WAITING_NANOS ? nextPause(FIRST_PAUSE_NANOS) : FIRST_PAUSE_NANOS;
         }
     }
 
-    /** Pauses a thread that says that it waits, as by {@link Thread#yield}. */
-    void giveWay() {
-        if (canPause()) {
+    /**
+     * Charges a thread that says that it waits. Its first {@link #PRECISION} calls all pause, so that other threads run
+     * at once.
+     */
+    void giveWay(int nanos) {
+        if (canPause() && (pausedNanos < PRECISION * GIVE_WAY_NANOS
+                || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS))) {
+            owedNanos = 0;
             pause(GIVE_WAY_NANOS);
         }
     }
@@ -104,12 +108,18 @@ final class Spinning {
     }
 
     private void pause(long shortestNanos) {
-        if (thread.pool != null && TimeUnit.NANOSECONDS.toSeconds(pausedNanos) >= ENDLESS_SECONDS) {
-            throw thread.refuse("has been running in a loop for " + ENDLESS_SECONDS + " s of virtual time",
-                    "end the loop, or let it wait with a sleep, a lock or a queue", true);
+        long limitNanos = LIMIT_FACTOR * Watchdog.Limit.ofStep("", "").nanos();
+        if (thread.pool != null && pausedNanos >= limitNanos) {
+            throw thread.refuse(
+                    "has been running in a loop for " + TimeUnit.NANOSECONDS.toSeconds(limitNanos)
+                            + " s of virtual time",
+                    "end the loop, or let it wait with a sleep, a lock or a queue; if it only needs more time, start"
+                            + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
+                    true);
         } else if (Frames.canBePreempted(thread)) {
             long nanos = nextPause(shortestNanos);
             pausedNanos += nanos;
+            dueNanos = nextPause(FIRST_PAUSE_NANOS);
             pausing = true;
             try {
                 thread.await(SimulatedThread.State.SLEEPING, nanos);

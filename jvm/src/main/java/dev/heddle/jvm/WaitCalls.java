@@ -162,7 +162,7 @@ public final class WaitCalls {
         } else if (carrier.running != null) {
             requireNoInterrupt("sleep interrupted");
             if (millis == 0 && nanos == 0) {
-                spin();
+                yieldProcessor();
             } else {
                 carrier.running.await(SimulatedThread.State.SLEEPING, toNanos(millis, nanos));
             }
@@ -181,14 +181,22 @@ public final class WaitCalls {
      * Lets other threads run. The JDK's own calls are not intercepted, because its spin loops differ between versions,
      * and end in a call of {@code park} anyway.
      */
-    @Intercept.Call(value = {"java.lang.Thread.yield", "java.lang.Thread.onSpinWait"},
-            by = Intercept.Callers.CODE_UNDER_TEST)
+    @Intercept.Call(value = "java.lang.Thread.yield", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void yieldProcessor() {
+        giveWay(Spinning.YIELD_NANOS);
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.onSpinWait", by = Intercept.Callers.CODE_UNDER_TEST)
     public static void spin() {
+        giveWay(Spinning.SPIN_NANOS);
+    }
+
+    private static void giveWay(int nanos) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread == null) {
             Thread.yield();
         } else {
-            thread.spinning.giveWay();
+            thread.spinning.giveWay(nanos);
         }
     }
 

@@ -6,6 +6,7 @@ import static dev.heddle.jvm.testing.Simulation.start;
 import static dev.heddle.jvm.testing.Simulation.story;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
@@ -227,6 +228,26 @@ class WaitingTest {
             AtomicLong rounds = new AtomicLong();
             while (rounds.get() < 25_000_000) {
                 rounds.lazySet(rounds.getPlain() + 1);
+            }
+            noteTime("done");
+        }));
+    }
+
+    @Test
+    void aLoopThatYieldsTakesTheTimeThatItIsCharged() {
+        assertEquals("done at 12s", story(() -> {
+            for (int i = 0; i < 2_500_000; i++) {
+                Thread.yield();
+            }
+            noteTime("done");
+        }));
+    }
+
+    @Test
+    void timePassesNoFasterForAVeryLongLoop() {
+        assertEquals("done at 10s", story(() -> {
+            for (int i = 0; i < 53_000_000; i++) {
+                assertTrue(System.nanoTime() != Long.MIN_VALUE);
             }
             noteTime("done");
         }));
