@@ -53,6 +53,8 @@ final class ClassStatics {
     private volatile boolean mutable;
     /** The cells that code outside of a simulation sees: those of the initializer that has begun last. */
     private volatile Object[] latestCells;
+    /** The number of runs of the initializer that have begun, and whose values may still become constants. */
+    private int undecidedRuns;
 
     private ClassStatics(Class<?> type) {
         this.type = type;
@@ -196,11 +198,33 @@ final class ClassStatics {
         Object user = carrier == null ? Thread.currentThread() : carrier.jvm;
         boolean owns = SimulatedJvm.outside(() -> firstUse.begin(user));
         try {
-            return constantCells != null ? constantCells : runInitializer(state, carrier);
+            return beginUndecidedRun() ? runInitializer(state, carrier) : constantCells;
         } finally {
+            endUndecidedRun();
             if (owns) {
                 firstUse.end();
             }
+        }
+    }
+
+    /**
+     * Returns false if the values are constants by now. If two runs overlap, each keeps its own values, because its
+     * process may already have seen them.
+     */
+    private synchronized boolean beginUndecidedRun() {
+        if (++undecidedRuns > 1 && constantCells == null) {
+            differs = true;
+        }
+        return constantCells == null;
+    }
+
+    private synchronized void endUndecidedRun() {
+        undecidedRuns--;
+    }
+
+    private synchronized void shareUnlessDifferent(Object[] cells) {
+        if (!differs && constantCells == null) {
+            constantCells = cells;
         }
     }
 
@@ -252,8 +276,8 @@ final class ClassStatics {
         }
         if (mutable || own.dependsOnProcess) {
             differs = true;
-        } else if (watched && !differs && constantCells == null) {
-            constantCells = own.cells;
+        } else if (watched) {
+            shareUnlessDifferent(own.cells);
         }
         Initialization defined = own.state.defined == null ? null : own.state.defined.classes.get(this);
         if (constantCells == null && defined != null && defined.initial != null) {

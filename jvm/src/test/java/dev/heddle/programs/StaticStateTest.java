@@ -297,4 +297,20 @@ class StaticStateTest {
             workers.shutdown();
         }
     }
+
+    static class SlowConstant {
+        static final Limit LIMIT = new Limit(5);
+
+        static {
+            LockSupport.parkNanos(SECONDS.toNanos(2));
+        }
+    }
+
+    @Test
+    void aConstantKeepsItsIdentityIfTwoProcessesInitializeItAtOnce() {
+        assertEquals("true", inEachProcess(() -> {
+            Limit first = SlowConstant.LIMIT;
+            note(first == SlowConstant.LIMIT);
+        }));
+    }
 }
