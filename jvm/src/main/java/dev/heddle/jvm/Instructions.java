@@ -3,6 +3,11 @@ package dev.heddle.jvm;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Memory;
+import java.lang.invoke.CallSite;
+import java.lang.invoke.ConstantCallSite;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -72,6 +77,12 @@ public final class Instructions {
     /** @param type the interface that declares the field, or a type that inherits it */
     public static Object interfaceCell(Class<?> type, String name) throws NoSuchFieldException {
         return ReflectiveAccess.cell(type.getField(name), null);
+    }
+
+    /** Links an access to a field that may be a variable, in a class that an application's own loader has defined. */
+    public static CallSite linkField(MethodHandles.Lookup caller, String name, MethodType type, MethodHandle access)
+            throws ReflectiveOperationException {
+        return new ConstantCallSite(ReflectiveAccess.divert(access).asType(type));
     }
 
     /** Called before a class is used whose static fields may belong to a process. */

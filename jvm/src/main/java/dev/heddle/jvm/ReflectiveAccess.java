@@ -14,10 +14,12 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Leads reflection, handles and {@code Unsafe} to the cells of {@linkplain Variable variables}. */
 public final class ReflectiveAccess {
     private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";
+    private static final String ATOMIC = "java.util.concurrent.atomic.Atomic";
     private static final String FIELD = "java.lang.reflect.Field.";
 
     private ReflectiveAccess() {}
@@ -91,31 +93,42 @@ public final class ReflectiveAccess {
     }
 
     @Intercept.Call(value = LOOKUP + "findStaticGetter", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static MethodHandle findGetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
+    public static MethodHandle findStaticGetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
             throws ReflectiveOperationException {
-        MethodHandle real = lookup.findStaticGetter(owner, name, type);
-        return divert(real, MethodHandles.reflectAs(Field.class, real));
+        return divert(lookup.findStaticGetter(owner, name, type));
     }
 
     @Intercept.Call(value = LOOKUP + "findStaticSetter", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static MethodHandle findStaticSetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
+            throws ReflectiveOperationException {
+        return divert(lookup.findStaticSetter(owner, name, type));
+    }
+
+    @Intercept.Call(value = LOOKUP + "findGetter", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static MethodHandle findGetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
+            throws ReflectiveOperationException {
+        return divert(lookup.findGetter(owner, name, type));
+    }
+
+    @Intercept.Call(value = LOOKUP + "findSetter", by = Intercept.Callers.CODE_UNDER_TEST)
     public static MethodHandle findSetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
             throws ReflectiveOperationException {
-        MethodHandle real = lookup.findStaticSetter(owner, name, type);
-        return divert(real, MethodHandles.reflectAs(Field.class, real));
+        return divert(lookup.findSetter(owner, name, type));
     }
 
     @Intercept.Call(value = LOOKUP + "unreflectGetter", by = Intercept.Callers.CODE_UNDER_TEST)
     public static MethodHandle getter(MethodHandles.Lookup lookup, Field field) throws ReflectiveOperationException {
-        return divert(lookup.unreflectGetter(field), field);
+        return divert(lookup.unreflectGetter(field));
     }
 
     @Intercept.Call(value = LOOKUP + "unreflectSetter", by = Intercept.Callers.CODE_UNDER_TEST)
     public static MethodHandle setter(MethodHandles.Lookup lookup, Field field) throws ReflectiveOperationException {
-        return divert(lookup.unreflectSetter(field), field);
+        return divert(lookup.unreflectSetter(field));
     }
 
     /** Returns the generated getter or setter of a variable, or the real handle for another field. */
-    private static MethodHandle divert(MethodHandle real, Field field) throws ReflectiveOperationException {
+    static MethodHandle divert(MethodHandle real) throws ReflectiveOperationException {
+        Field field = MethodHandles.reflectAs(Field.class, real);
         String prefix = real.type().returnType() == void.class ? StaticFields.SETTER : StaticFields.GETTER;
         Class<?> owner = field.getDeclaringClass();
         return isVariable(field)
@@ -133,6 +146,7 @@ public final class ReflectiveAccess {
 
     @Intercept.Call(value = LOOKUP + "unreflectVarHandle", by = Intercept.Callers.CODE_UNDER_TEST)
     public static VarHandle varHandle(MethodHandles.Lookup lookup, Field field) throws ReflectiveOperationException {
+        beforeAtomicAccess(field.getDeclaringClass(), field.getName());
         return divert(lookup.unreflectVarHandle(field), field);
     }
 
@@ -162,6 +176,36 @@ public final class ReflectiveAccess {
         return cell == null
                 ? Memory.UNSAFE.staticFieldOffset(field)
                 : (int) unsafe.getClass().getMethod("arrayBaseOffset", Class.class).invoke(unsafe, cell.getClass());
+    }
+
+    /** Refuses an atomic access to a field of an enum's constant, which would miss the cell of the process. */
+    @Intercept.BeforeCall(value = {ATOMIC + "IntegerFieldUpdater.newUpdater", ATOMIC + "LongFieldUpdater.newUpdater"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeAtomicAccess(Class<?> owner, String name) {
+        if (Enum.class.isAssignableFrom(owner) && Stream.of(owner.getDeclaredFields())
+                .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0)
+                .anyMatch(field -> field.getName().equals(name) && isVariable(field))) {
+            throw Carrier.refusal("used an updater, a VarHandle or Unsafe on the field " + name + " of an enum",
+                    "keep the value in an AtomicReference, an AtomicInteger or an AtomicLong");
+        }
+    }
+
+    @Intercept.BeforeCall(value = ATOMIC + "ReferenceFieldUpdater.newUpdater", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeReferenceUpdater(Class<?> owner, Class<?> type, String name) {
+        beforeAtomicAccess(owner, name);
+    }
+
+    @Intercept.BeforeCall(value = LOOKUP + "findVarHandle", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeVarHandle(MethodHandles.Lookup lookup, Class<?> owner, String name) {
+        beforeAtomicAccess(owner, name);
+    }
+
+    /** Allows fields that are not volatile, because libraries that measure objects ask for the offsets of all. */
+    @Intercept.BeforeCall(value = "sun.misc.Unsafe.objectFieldOffset", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void beforeOffset(Object unsafe, Field field) {
+        if (Modifier.isVolatile(field.getModifiers())) {
+            beforeAtomicAccess(field.getDeclaringClass(), field.getName());
+        }
     }
 
     private static Object staticCell(Field field) {

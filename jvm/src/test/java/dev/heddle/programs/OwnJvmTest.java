@@ -261,8 +261,8 @@ class OwnJvmTest {
 
     /** Defines its own copy of a class, as the loader of a plugin or a script does. */
     private static final class PluginLoader extends ClassLoader {
-        PluginLoader() {
-            super(null);
+        PluginLoader(ClassLoader parent) {
+            super(parent);
         }
 
         Class<?> copy(String name) throws IOException {
@@ -285,8 +285,42 @@ class OwnJvmTest {
     @Test
     void theClassesOfAnotherLoaderUseTheVirtualClock() {
         assertEquals("100 at 100s", story(() -> noteTime(
-                ((Callable<?>) new PluginLoader().copy(Sleeper.class.getName()).getConstructor().newInstance())
+                ((Callable<?>) new PluginLoader(null).copy(Sleeper.class.getName()).getConstructor().newInstance())
                         .call())));
+    }
+
+    public static final class Host {
+        public static long calls;
+    }
+
+    public static final class CountingPlugin implements Runnable {
+        @Override
+        public void run() {
+            Host.calls++;
+        }
+    }
+
+    @Test
+    void theClassesOfAnotherLoaderUseTheStaticFieldsOfTheirProcess() {
+        assertEquals(List.of("11", "11"), onTwoNodes(() -> {
+            Host.calls += 10;
+            countIn(new PluginLoader(getClass().getClassLoader()));
+            note(Host.calls);
+        }));
+    }
+
+    @Test
+    void anotherLoaderMayHaveItsOwnCopyOfAClass() {
+        assertEquals("0 1", story(() -> {
+            PluginLoader loader = new PluginLoader(getClass().getClassLoader());
+            Class<?> copy = loader.copy(Host.class.getName());
+            countIn(loader);
+            note(Host.calls + " " + copy.getField("calls").get(null));
+        }));
+    }
+
+    private static void countIn(PluginLoader loader) throws Exception {
+        ((Runnable) loader.copy(CountingPlugin.class.getName()).getConstructor().newInstance()).run();
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.net.ConnectException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -23,11 +24,11 @@ import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Scanner;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -133,5 +134,18 @@ class RefusalTest {
         try (Selector selector = Selector.open(); SocketChannel channel = SocketChannel.open()) {
             assertTrue(selector.isOpen() && channel.isOpen());
         }
+    }
+
+    enum Gauge {
+        ONLY;
+
+        volatile int value;
+    }
+
+    @Test
+    void atomicAccessToTheFieldOfAnEnum() {
+        String what = "used an updater, a VarHandle or Unsafe on the field value of an enum";
+        assertRefused(what, () -> AtomicIntegerFieldUpdater.newUpdater(Gauge.class, "value"));
+        assertRefused(what, () -> MethodHandles.lookup().findVarHandle(Gauge.class, "value", int.class));
     }
 }

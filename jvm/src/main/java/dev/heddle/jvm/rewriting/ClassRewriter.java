@@ -90,6 +90,13 @@ public final class ClassRewriter implements Opcodes {
         return new ClassRewriter(handlers, classes.with(name, bytes, scope)).rewrite(bytes);
     }
 
+    /** Lets a class of an application's own loader see the static fields of its process. */
+    void rewriteOfChildLoader(ClassNode type) {
+        if ((type.version & 0xFFFF) >= V1_7) {
+            type.methods.forEach(method -> statics.linkAccesses(type, method));
+        }
+    }
+
     /** @param reduced the detail of the methods that were too large, by their names and descriptors */
     private byte[] rewrite(byte[] bytes, Map<String, Detail> reduced, Detail others) {
         ClassNode type = Code.read(bytes, ClassReader.EXPAND_FRAMES);

@@ -21,6 +21,7 @@ public final class Handlers {
         STATIC_CELL("staticCell"),
         CONSTANT_CELL("constantCell"),
         INTERFACE_CELL("interfaceCell"),
+        LINK_FIELD("linkField"),
         USE_STATICS("useStatics"),
         BEGIN_INITIALIZER("beginInitializer"),
         END_INITIALIZER("endInitializer"),

@@ -100,8 +100,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
     public static void install(Instrumentation jvm, Handlers handlers) {
-        Set<Method> called = new HashSet<>(
-                List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR), handlers.get(Handlers.Fixed.CAUGHT)));
+        Set<Method> called = new HashSet<>(List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR),
+                handlers.get(Handlers.Fixed.CAUGHT), handlers.get(Handlers.Fixed.LINK_FIELD)));
         for (Interception one : handlers.all()) {
             called.add(one.handler());
             called.add(one.guard() == null ? one.handler() : one.guard());
@@ -245,7 +245,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
         if (loader != null && old == null && PLUGIN_LOADERS.contains(loader)) {
-            return rewritePlugin(bytes);
+            return rewritePlugin(loader, bytes);
         }
         try {
             return name != null && isRewritten(loader, name) ? rewrite(name, bytes) : null;
@@ -256,8 +256,13 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private byte[] rewritePlugin(byte[] bytes) {
+    private byte[] rewritePlugin(ClassLoader loader, byte[] bytes) {
         ClassNode type = Code.read(bytes, 0);
+        for (ClassLoader parent = loader.getParent(); parent != null; parent = parent.getParent()) {
+            if (parent instanceof RewriterOwner owner) {
+                owner.rewriter().rewriteOfChildLoader(type);
+            }
+        }
         MethodReferences.expand(type, callSites::intercepts);
         for (MethodNode method : type.methods) {
             callSites.rewrite(type, method);

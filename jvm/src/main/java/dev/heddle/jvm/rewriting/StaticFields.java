@@ -1,13 +1,12 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.SpecialCase;
-import java.lang.reflect.Method;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -16,7 +15,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -42,6 +41,8 @@ public final class StaticFields implements Opcodes {
 
     private static final int GENERATED = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
     private static final int VISIBILITY = ACC_PUBLIC | ACC_PROTECTED | ACC_PRIVATE;
+    private static final Map<Integer, Integer> HANDLE_KINDS =
+            Map.of(GETSTATIC, H_GETSTATIC, PUTSTATIC, H_PUTSTATIC, GETFIELD, H_GETFIELD, PUTFIELD, H_PUTFIELD);
     private static final String INITIALIZER = "<clinit>";
     /** The number of characters that surely fit into one constant of a class file. */
     private static final int CONSTANT_LENGTH = 20_000;
@@ -98,10 +99,37 @@ public final class StaticFields implements Opcodes {
     /** Replaces a method's accesses to variables by calls. */
     void divertAccesses(ClassNode type, MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            Classes.Declared declared = instruction instanceof FieldInsnNode access ? classes.field(access) : null;
-            if (declared != null && isVariable(declared.type(), declared.field()) && arePerProcess(declared.type())) {
+            Classes.Declared declared = variableOf(instruction);
+            if (declared != null) {
                 method.instructions.insert(instruction, divert(type, (FieldInsnNode) instruction, declared));
                 method.instructions.remove(instruction);
+            }
+        }
+    }
+
+    /** Returns the variable that an instruction accesses, or null. */
+    private Classes.Declared variableOf(AbstractInsnNode instruction) {
+        Classes.Declared declared = instruction instanceof FieldInsnNode access ? classes.field(access) : null;
+        return declared != null && isVariable(declared.type(), declared.field()) && arePerProcess(declared.type())
+                ? declared
+                : null;
+    }
+
+    /**
+     * Replaces a method's accesses to variables by dynamic calls. This is for the classes of another loader, which may
+     * turn out to have its own copy of a variable's class.
+     */
+    void linkAccesses(ClassNode type, MethodNode method) {
+        MethodInsnNode link = Forwarding.callThroughBridge(handlers.get(Handlers.Fixed.LINK_FIELD));
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            if (instruction instanceof FieldInsnNode access && !access.owner.equals(type.name)
+                    && variableOf(access) != null) {
+                int kind = HANDLE_KINDS.get(access.getOpcode());
+                Classes.Declared declared = variableOf(access);
+                method.instructions.set(access, new InvokeDynamicInsnNode("access",
+                        descriptor(declared.type(), declared.field(), kind == H_GETSTATIC || kind == H_GETFIELD),
+                        new Handle(H_INVOKESTATIC, link.owner, link.name, link.desc, false),
+                        new Handle(kind, access.owner, access.name, access.desc, false)));
             }
         }
     }
