@@ -10,7 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
@@ -27,11 +30,18 @@ import java.lang.ref.Cleaner;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ProxySelector;
+import java.net.URI;
 import java.net.URL;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.security.Provider;
 import java.security.Security;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -331,6 +341,23 @@ class OwnJvmTest {
                 zip.putNextEntry(entry);
             }
             note(entry.getTimeLocal().toLocalDate());
+        }));
+    }
+
+    @Test
+    void theHttpClientAndServerOfTheJdkUseTheVirtualClock() {
+        assertEquals("timed out at 100s", story(() -> {
+            HttpServer server = HttpServer.create(new InetSocketAddress("localhost", 8080), 0);
+            server.createContext("/", unanswered -> {});
+            server.start();
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:8080/"))
+                    .timeout(Duration.ofMillis(100_500)).build();
+            assertThrows(HttpTimeoutException.class,
+                    () -> HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()));
+            noteTime("timed out");
+            long before = System.nanoTime();
+            server.stop(20);
+            assertTrue(System.nanoTime() - before > Duration.ofSeconds(19).toNanos());
         }));
     }
 }

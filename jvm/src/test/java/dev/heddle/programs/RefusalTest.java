@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.nio.sctp.SctpChannel;
+import com.sun.tools.attach.VirtualMachine;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
@@ -26,6 +28,8 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.rmi.RemoteException;
+import java.rmi.registry.LocateRegistry;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
@@ -147,5 +151,13 @@ class RefusalTest {
         String what = "used an updater, a VarHandle or Unsafe on the field value of an enum";
         assertRefused(what, () -> AtomicIntegerFieldUpdater.newUpdater(Gauge.class, "value"));
         assertRefused(what, () -> MethodHandles.lookup().findVarHandle(Gauge.class, "value", int.class));
+    }
+
+    @Test
+    void servicesOfTheRealMachine() {
+        String what = "used a service of the JDK that needs the real machine";
+        assertDenied(what, UnsupportedOperationException.class, () -> VirtualMachine.list());
+        assertDenied(what, UnsupportedOperationException.class, () -> SctpChannel.open());
+        assertDenied("used RMI", RemoteException.class, () -> LocateRegistry.createRegistry(0));
     }
 }

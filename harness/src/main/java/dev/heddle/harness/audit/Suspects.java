@@ -15,7 +15,7 @@ public final class Suspects {
             "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method"
                     + " holds them (use a LinkedHashMap, or give the keys a hashCode)";
     static final String CLOCK =
-            "a clock that is not under control, such as one that JMX or RMI reads"
+            "a clock that is not under control, such as one that Kerberos reads"
                     + " (use System.nanoTime(), currentTimeMillis() or java.time)";
     static final String RANDOM =
             "a seeded random generator that outlives an execution, because the scenario's method holds it"

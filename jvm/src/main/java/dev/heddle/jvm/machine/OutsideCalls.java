@@ -1,7 +1,6 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.disk.PowerLoss;
-import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.ShutdownHooks;
@@ -13,6 +12,7 @@ import dev.heddle.jvm.rewriting.Intercept;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.rmi.RemoteException;
 import java.util.concurrent.locks.LockSupport;
 
 /** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
@@ -68,18 +68,37 @@ public final class OutsideCalls {
         }
     }
 
-    /** Refuses the ways in which the JDK runs native code of the application or of the desktop. */
+    /** Refuses the ways in which the JDK runs native code, or reaches the desktop, a device or another JVM. */
     @Intercept.BeforeBody({"jdk.internal.foreign.abi.AbstractLinker.downcallHandle?",
         "jdk.internal.foreign.SystemLookup.getInstance?",
         "jdk.jfr.FlightRecorder.getFlightRecorder?", "java.util.prefs.Preferences.userRoot?",
         "java.util.prefs.Preferences.systemRoot?", "java.awt.Toolkit.getDefaultToolkit?",
-        "javax.sound.sampled.AudioSystem.getProviders?"})
+        "javax.sound.sampled.AudioSystem.getProviders?", "javax.smartcardio.TerminalFactory.terminals?",
+        "sun.security.pkcs11.SunPKCS11.configure?", "sun.security.jgss.wrapper.NativeGSSFactory.getNameElement?",
+        "sun.security.jgss.wrapper.NativeGSSFactory.getCredentialElement?"})
+    @Intercept.BeforeCall(by = Intercept.Callers.CODE_UNDER_TEST, value = {"com.sun.tools.attach.VirtualMachine.attach",
+        "com.sun.tools.attach.VirtualMachine.list", "com.sun.nio.sctp.SctpChannel.open",
+        "com.sun.nio.sctp.SctpMultiChannel.open", "com.sun.nio.sctp.SctpServerChannel.open"})
     public static void beforeNativeService() {
         if (ThreadCalls.runsNode()) {
             throw new UnsupportedOperationException(
                     Carrier.deny("used a service of the JDK that needs the real machine",
                             "switch off this feature of the application; see docs/boundary.md"));
         }
+    }
+
+    /** Refuses RMI, whose threads, connections and table of objects all processes would share. */
+    @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject?", "sun.rmi.transport.LiveRef.getChannel?"})
+    public static void beforeRemoteObject() throws IOException {
+        if (ThreadCalls.runsNode()) {
+            throw new RemoteException(Carrier.deny("used RMI", "switch off remote JMX, and other uses of RMI"));
+        }
+    }
+
+    /** Returns no console, as in a container without a terminal. */
+    @Intercept.Body(value = "java.lang.System.console", when = "runsNode")
+    public static Object console() {
+        return null;
     }
 
     /** Ignores the handler, because it would get the signals of Heddle's own process. */

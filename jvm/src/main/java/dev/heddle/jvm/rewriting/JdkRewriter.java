@@ -28,7 +28,9 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The packages in which calls and locks are intercepted. */
-    private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks");
+    private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks",
+            "com/sun/jmx/remote/internal", "com/sun/jndi/ldap", "com/sun/jndi/ldap/pool", "javax/management/monitor",
+            "jdk/internal/net/http", "jdk/internal/net/http/common", "jdk/nio/zipfs", "sun/net/httpserver");
     /** The package of the classes that run tasks. */
     private static final String TASKS = "java/util/concurrent/";
     /**
@@ -46,7 +48,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "java/net/HttpCookie", "java/text/SimpleDateFormat", "java/util/zip/ZipOutputStream",
             "sun/security/ssl/PreSharedKeyExtension", "sun/security/ssl/SSLSessionContextImpl",
             "sun/security/ssl/SSLSessionImpl", "sun/security/ssl/SessionTicketExtension",
-            "sun/util/locale/provider/CalendarProviderImpl");
+            "sun/util/locale/provider/CalendarProviderImpl", "java/lang/Process", "java/net/SocksSocketImpl",
+            "java/util/JapaneseImperialCalendar", "javax/management/remote/JMXConnectionNotification",
+            "com/sun/jmx/interceptor/DefaultMBeanServerInterceptor", "com/sun/security/sasl/CramMD5Server",
+            "jdk/internal/misc/ThreadFlock", "sun/security/provider/certpath/OCSPResponse");
 
     /**
      * The classes that call an {@linkplain Intercept.Native intercepted native method} of another class, including
@@ -232,7 +237,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         return callersOfNatives.contains(outermost(name));
     }
 
-    private static boolean isCaller(String name) {
+    static boolean isCaller(String name) {
         return CALLERS.contains(outermost(name))
                 || PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
     }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.jvm.agent.Agent;
@@ -38,6 +39,8 @@ class BoundaryTest {
             "sun/nio/(ch/(Socket|Datagram|Inherited|SinkChannel|SourceChannel|Unix(Asynchronous|Dispatcher))"
                     + "|fs/LinuxWatchService).*");
 
+    /** The methods of {@code java.lang} that read a clock or wait. */
+    private static final Set<String> TIME_METHODS = Set.of("currentTimeMillis", "nanoTime", "sleep", "wait");
     /** The classes of the JDK, each with the name of its module. */
     private static final Map<ClassNode, String> MODULES = new LinkedHashMap<>();
 
@@ -47,9 +50,11 @@ class BoundaryTest {
             String name = module.descriptor().name();
             try (ModuleReader reader = module.open()) {
                 for (String file : reader.list().filter(one -> one.endsWith(".class")).toList()) {
-                    boolean needsCode = file.startsWith("sun/nio/") || file.startsWith("java/io/");
                     try (InputStream in = reader.open(file).orElseThrow()) {
-                        MODULES.put(Code.read(in.readAllBytes(), needsCode ? 0 : ClassReader.SKIP_CODE), name);
+                        byte[] bytes = in.readAllBytes();
+                        boolean needsCode = file.startsWith("sun/nio/") || file.startsWith("java/io/")
+                                || TIME_METHODS.stream().anyMatch(new String(bytes, ISO_8859_1)::contains);
+                        MODULES.put(Code.read(bytes, needsCode ? 0 : ClassReader.SKIP_CODE), name);
                     }
                 }
             }
@@ -91,14 +96,25 @@ class BoundaryTest {
     }
 
     @Test
+    void eachClassThatUsesTheRealClockIsKnown() throws IOException {
+        assertEquals(Set.of(), unknown("Classes that use the real clock", type -> !JdkRewriter.isCaller(type.name)
+                && callsOf(type)
+                        .anyMatch(call -> call.owner.startsWith("java/lang/") && TIME_METHODS.contains(call.name))));
+    }
+
+    private static Stream<MethodInsnNode> callsOf(ClassNode type) {
+        return type.methods.stream().flatMap(method -> Stream.of(method.instructions.toArray()))
+                .filter(MethodInsnNode.class::isInstance).map(MethodInsnNode.class::cast);
+    }
+
+    @Test
     void eachCallOfAnInterceptedNativeMethodIsRewritten() {
         JdkRewriter rewriter = new JdkRewriter(Agent.HANDLERS);
         CallSites calls = new CallSites(Agent.HANDLERS, null, Code::call);
         assertEquals(List.of(), MODULES.keySet().stream()
                 .filter(type -> !rewriter.callsNatives(type.name) && !WITHOUT_FILES.matcher(type.name).matches())
-                .filter(type -> type.methods.stream().flatMap(method -> Stream.of(method.instructions.toArray()))
-                        .anyMatch(code -> code instanceof MethodInsnNode call && calls.findNative(
-                                call.owner, call.name, call.desc, call.getOpcode() == Opcodes.INVOKESTATIC) != null))
+                .filter(type -> callsOf(type).anyMatch(call -> calls.findNative(
+                        call.owner, call.name, call.desc, call.getOpcode() == Opcodes.INVOKESTATIC) != null))
                 .map(type -> type.name).toList());
     }
 }
