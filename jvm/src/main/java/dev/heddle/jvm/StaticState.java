@@ -25,6 +25,7 @@ public final class StaticState {
     final HashSequence otherHashes = new HashSequence();
     /** True if several nodes use this state. */
     final boolean shared;
+    private final Region region;
     private final LongSupplier seed;
     private final Map<String, Integer> counters = new HashMap<>();
     private final Map<String, Object> values = new HashMap<>();
@@ -33,7 +34,8 @@ public final class StaticState {
     private Properties properties;
     private long observedDraws;
 
-    private StaticState(StaticState defined, LongSupplier seed, boolean shared) {
+    private StaticState(StaticState defined, LongSupplier seed, boolean shared, Region region) {
+        this.region = region;
         this.defined = defined;
         this.seed = seed;
         this.shared = shared;
@@ -41,7 +43,12 @@ public final class StaticState {
 
     /** Creates the state in which a scenario is defined. */
     public StaticState() {
-        this(null, () -> 0, false);
+        this(Region.FIXED);
+    }
+
+    /** Creates a state from which JVMs of a region start. */
+    public StaticState(Region region) {
+        this(null, () -> 0, false, region);
     }
 
     /**
@@ -52,7 +59,11 @@ public final class StaticState {
      * @param byAllNodes true if the nodes of an execution share the JVM
      */
     public StaticState restarted(LongSupplier seed, boolean byAllNodes) {
-        return new StaticState(this, seed, byAllNodes);
+        return new StaticState(this, seed, byAllNodes, region);
+    }
+
+    public Region region() {
+        return region;
     }
 
     public long seed() {
@@ -98,6 +109,7 @@ public final class StaticState {
     public Properties properties(Properties real) {
         if (properties == null) {
             properties = (Properties) (defined == null ? real : defined.properties(real)).clone();
+            properties.putAll(defined == null ? region.properties() : Map.of());
         }
         return properties;
     }

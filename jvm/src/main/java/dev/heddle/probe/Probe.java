@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,14 +32,15 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
+
 /**
  * The agent that writes a {@link TestLaunch}. It replaces the methods by which test frameworks run their tests. By then
  * the build tool has applied all its filters and settings, so Heddle does not have to know them.
  */
 public final class Probe {
     /** The system properties that describe this JVM or Heddle's goal, and not the tests. */
-    private static final Pattern NOT_OF_TESTS =
-            Pattern.compile("(sun\\.|heddle\\.|java\\.class\\.path|user\\.timezone|surefire\\.real\\.).*");
+    private static final Pattern NOT_OF_TESTS = Pattern.compile(
+            "(sun\\.|heddle\\.|java\\.class\\.path|user\\.(timezone|language|country|region)|surefire\\.real\\.).*");
     private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib:jdwp|Xrunjdwp).*");
 
     private static final Map<Object, Object> INITIAL_PROPERTIES = new HashMap<>(System.getProperties());
@@ -132,6 +134,10 @@ public final class Probe {
                     && !System.getProperty(name).equals(INITIAL_PROPERTIES.get(name))) {
                 flags.add("-D" + name + "=" + System.getProperty(name));
             }
+        }
+        // A region that is set after the start of a JVM has no effect, except for a zone that is not yet in use.
+        if (!System.getProperty("user.timezone", "").isEmpty()) {
+            flags.add("-Duser.timezone=" + TimeZone.getDefault().getID());
         }
         flags.add(assertions ? "-ea" : "-da");
         Set<String> classPath = new LinkedHashSet<>(List.of(System

@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Guesses the cause of a difference between two recorded lines. */
-public final class Suspects {
-    /** The suspect if the locale changes a recording. */
-    public static final String LOCALE =
-            "the default locale of the machine, as in the system property user.language (use Locale.ROOT)";
-
+final class Suspects {
     static final String ORDER =
             "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method"
                     + " holds them (use a LinkedHashMap, or give the keys a hashCode)";
@@ -30,14 +26,11 @@ public final class Suspects {
 
     static List<String> of(String first, String second, List<String> afterFirst, List<String> afterSecond) {
         if (first == null || second == null) {
-            return List.of(STATIC, ORDER, LOCALE);
+            return List.of(STATIC, ORDER);
         }
         String a = differing(first, second);
         String b = differing(second, first);
         Set<String> suspects = new LinkedHashSet<>();
-        if (isAscii(a) != isAscii(b)) {
-            suspects.add(LOCALE);
-        }
         if (afterSecond.contains(first) && afterFirst.contains(second) || permuted(a, b)) {
             suspects.add(ORDER);
         }
@@ -73,10 +66,6 @@ public final class Suspects {
             to++;
         }
         return line.substring(from, to);
-    }
-
-    private static boolean isAscii(String text) {
-        return text.matches("\\p{ASCII}*");
     }
 
     private static boolean number(String text, int digits) {

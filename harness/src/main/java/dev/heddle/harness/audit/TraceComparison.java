@@ -24,15 +24,9 @@ public final class TraceComparison {
      */
     public record Difference(
             String execution, long line, List<String> context, String first, String second, List<String> suspects) {
-        /**
-         * Returns a copy with facts that the recordings do not contain.
-         *
-         * @param error the error that ended the second recording, or null
-         * @param cause the suspect that an experiment has confirmed, or null
-         */
-        public Difference explained(String error, String cause) {
-            return new Difference(execution, line, context, first, second == null ? error : second,
-                    cause == null ? suspects : List.of(cause));
+        /** Returns a copy that shows an error, which may be null, if the second recording has ended early. */
+        public Difference endedBy(String error) {
+            return new Difference(execution, line, context, first, second == null ? error : second, suspects);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.Region;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.InputStream;
@@ -19,8 +20,6 @@ import javax.management.MBeanServer;
 
 /** The settings of a JVM that an application can change. In a simulation, each process has its own. */
 public final class SettingCalls {
-    private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
-
     private SettingCalls() {}
 
     /**
@@ -113,24 +112,28 @@ public final class SettingCalls {
                 : (Properties) process.statics().value("security properties", real::clone);
     }
 
+    private static Region region() {
+        return SimulatedProcess.current().statics().region();
+    }
+
     @Intercept.Body("java.util.TimeZone.getDefaultRef")
     public static TimeZone zone() {
-        return get("zone", TimeZone.class, UTC);
+        return get("zone", TimeZone.class, region().zone());
     }
 
     @Intercept.Body("java.util.TimeZone.setDefault")
     public static void setZone(TimeZone zone) {
-        set("zone", zone == null ? UTC : zone.clone());
+        set("zone", zone == null ? region().zone() : zone.clone());
     }
 
     @Intercept.Body("java.util.Locale.getDefault")
     public static Locale locale() {
-        return get("locale", Locale.class, Locale.US);
+        return get("locale", Locale.class, region().locale());
     }
 
     @Intercept.Body("java.util.Locale.getDefault")
     public static Locale locale(Locale.Category category) {
-        return get(category.name(), Locale.class, Locale.US);
+        return get(category.name(), Locale.class, region().locale());
     }
 
     @Intercept.Body("java.util.Locale.setDefault")

@@ -1,12 +1,10 @@
 package dev.heddle.runner.audit;
 
-import dev.heddle.harness.audit.Suspects;
 import dev.heddle.harness.audit.TraceComparison;
 import dev.heddle.harness.audit.TraceComparison.Difference;
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.run.Target;
-import dev.heddle.runner.UsageException;
+import dev.heddle.jvm.Region;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
@@ -99,9 +97,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
             // If the replay diverged, the comparison shows more than the exit code.
             difference = difference(first, file(other, folder));
             if (difference != null) {
-                difference = difference.explained(
-                        result.exit() == ExitCode.USAGE ? result.err().strip() : null,
-                        dependsOnLocale(other.region(), targets, first) ? Suspects.LOCALE : null);
+                difference = difference.endedBy(result.exit() == ExitCode.USAGE ? result.err().strip() : null);
             }
         }
         Optional<String> unrepeatable = difference == null ? plan.unrepeatable(target) : Optional.empty();
@@ -121,20 +117,6 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);
     }
 
-    /**
-     * Returns true if the region's locale alone changes the recording. Records in this JVM, because its recordings are
-     * already known to be equal under the default locale.
-     */
-    private boolean dependsOnLocale(Region region, Callable<Target> targets, Path first) throws Exception {
-        Path file = first.resolveSibling("regional");
-        try {
-            region.withLocale(() -> plan.record(HangGuard.open(targets), false, file));
-        } catch (UsageException | IllegalArgumentException | HookError failsInThisRegion) {
-            return true;
-        }
-        return difference(first, file) != null;
-    }
-
     private static Path file(Other other, Path folder) {
         return folder.resolve("other-" + OTHERS.indexOf(other));
     }
@@ -150,7 +132,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     private FreshJvm.Result recordedBy(Other other, Path file) throws IOException {
         List<String> flags = new ArrayList<>(List.of("-XX:+UnlockExperimentalVMOptions"));
         flags.addAll(other.flags());
-        flags.addAll(other.region().flags());
+        other.region().properties().forEach((name, value) -> flags.add("-D" + name + "=" + value));
         List<String> arguments = new ArrayList<>(childArguments);
         arguments.add("--record=" + file);
         FreshJvm.Result result = jvm.run(flags, arguments);

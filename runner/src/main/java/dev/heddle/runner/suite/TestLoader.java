@@ -4,6 +4,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.jvm.Region;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.loading.LoadingException;
@@ -43,7 +44,7 @@ final class TestLoader implements AutoCloseable {
     }
 
     private <T> T observing(Supplier<T> code) {
-        return SimulatedJvm.define(new StaticState(), classes.loader(), code);
+        return SimulatedJvm.define(new StaticState(Region.ofBuild()), classes.loader(), code);
     }
 
     /** @throws UsageException if the class is missing or has no tests */

@@ -1,7 +1,6 @@
 package dev.heddle.system.testing;
 
 import dev.heddle.harness.delivery.Deviations;
-
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Message;
@@ -19,6 +18,7 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.Region;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
@@ -38,7 +38,7 @@ final class TestSystem implements TargetSystem {
     private final String focus;
     private final World world;
     private final BiConsumer<SimulatedProcess, TestProgram> plugin;
-    private final StaticState initial = new StaticState();
+    private final StaticState initial = new StaticState(Region.ofBuild());
     private final SimulatedJvm jvm;
 
     private SimulatedProcess process;

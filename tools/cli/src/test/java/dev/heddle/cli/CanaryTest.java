@@ -33,7 +33,6 @@ class CanaryTest {
     @ParameterizedTest
     @CsvSource({
         "StartTime, a clock that is not under control",
-        "LocalDigits, the default locale",
         "CapturedCounter, state that outlives an execution"
     })
     void theAuditFailsAndNamesTheSuspect(String canary, String suspect) {
@@ -45,12 +44,17 @@ class CanaryTest {
     }
 
     @Test
-    void theAuditNamesTheLocaleIfTheScenarioFailsInAnother() {
-        CliRun run = heddle("audit", "LocalAddress", "--executions", "2", "--seed", "1");
+    void theAuditShowsTheErrorIfTheScenarioFailsInAnotherJvm() {
+        CliRun run = heddle("audit", "FailsElsewhere", "--executions", "2", "--seed", "1");
 
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
-        assertTrue(run.out().contains("the host"), run.out());
-        assertTrue(run.out().contains("suspects:\n    the default locale"), run.out());
+        assertTrue(run.out().contains("the wrong JVM"), run.out());
+    }
+
+    @Test
+    void thePropertiesOfTheLocalePassTheAudit() {
+        CliRun run = heddle("audit", "LocalDigits", "--executions", "5", "--seed", "1");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
     }
 
     @Test

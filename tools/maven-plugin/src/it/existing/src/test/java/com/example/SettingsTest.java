@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.time.ZoneId;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +14,7 @@ class SettingsTest {
     void hasTheSettingsOfSurefire() {
         assertEquals("north", System.getenv("SUITE_REGION"));
         assertEquals("ci", System.getProperty("stage"));
+        assertEquals("Asia/Tokyo de_CH", ZoneId.systemDefault() + " " + Locale.getDefault());
         assertNotNull(System.getProperty("basedir"));
     }
 
