@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs the tests of one class in many orders, and counts their results.
@@ -133,12 +134,16 @@ final class ClassSearch {
     private Outlook newOutlook() {
         long failing = tallies.values().stream().filter(tally -> tally.failing != null).count();
         long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count();
-        TestSelection running = selected(leftOut());
-        long open = tallies.keySet().stream().filter(test -> !test.equals(TestProgress.FIXTURE))
-                .filter(test -> running.includes(test) && tallies.get(test).isOpen()).count();
+        long open = openTests().size();
         boolean exhausted = options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
         int tests = tallies.size() - (tallies.containsKey(TestProgress.FIXTURE) ? 1 : 0);
         return new Outlook(orders, fingerprints.size(), tests, open, failing, settled, isOver() || exhausted);
+    }
+
+    private Set<String> openTests() {
+        TestSelection running = selected(leftOut());
+        return tallies.keySet().stream().filter(test -> !test.equals(TestProgress.FIXTURE))
+                .filter(test -> running.includes(test) && tallies.get(test).isOpen()).collect(Collectors.toSet());
     }
 
     /** Returns the results so far by the names of the tests. A test that never ran has an empty tally. */
@@ -147,6 +152,10 @@ final class ClassSearch {
         known.stream().filter(test -> !covers(tallies.keySet(), test)).forEach(this::tally);
         retired.forEach(this::rejectOtherInvocations);
         retired.keySet().stream().filter(retried::add).forEach(this::lookForQuickPass);
+        boolean outOfTime = options.plan().isTimed() && options.plan().executions() > 1 && orders == 1
+                && !outlook.over() && !stopped.getAsBoolean();
+        Set<String> neglected = outOfTime ? openTests() : Set.of();
+        tallies.forEach((test, tally) -> tally.neglected = neglected.contains(test));
         return new LinkedHashMap<>(tallies);
     }
 

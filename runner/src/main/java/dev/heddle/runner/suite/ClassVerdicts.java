@@ -188,6 +188,7 @@ final class ClassVerdicts {
     }
 
     private TestVerdict.Executions executions(TestTally tally) {
-        return new TestVerdict.Executions(tally.executions, tally.failures, tally.firstFailed, secondsPerTest);
+        return new TestVerdict.Executions(
+                tally.executions, tally.failures, tally.firstFailed, secondsPerTest, tally.neglected);
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,9 +67,18 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
                         + Quantity.of(several.size()) + " in " + range;
     }
 
+    /** Returns a warning if the time budget has left concurrent tests only the fixed order. */
+    public static Optional<String> neglect(List<TestVerdict> verdicts) {
+        return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
+                .filter(count -> count > 0)
+                .map(count -> "the time was used up before " + Quantity.of(count, "concurrent test")
+                        + " ran in a second order, so a race there was not looked for; give the run more time");
+    }
+
     /** Writes the summary for a pull request, and returns its file. */
     public Path writeMarkdown() throws IOException {
         StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
+        neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
         List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
                 .sorted(Comparator.comparing(TestVerdict::outcome)).toList();
         for (TestVerdict verdict : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {

@@ -37,7 +37,7 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
             text.append(Stream.of(verdict.className(), verdict.test(), verdict.outcome().name(), orders.count(),
                     orders.failed(), orders.firstFailed(), orders.seconds(), verdict.message(),
                     String.join("\n", verdict.details()), within(folder, files.schedule()),
-                    within(folder, files.page()), files.replay())
+                    within(folder, files.page()), files.replay(), orders.neglected())
                     .map(value -> Objects.toString(value, "").replace("\\", "\\\\").replace("\t", "\\t")
                             .replace("\n", "\\n").replace("\r", "\\r"))
                     .collect(Collectors.joining("\t", "", "\n")));
@@ -102,7 +102,7 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
         List<String> values = Stream.of(line.split("\t", -1)).map(String::translateEscapes).toList();
         TestVerdict.Executions orders = new TestVerdict.Executions(Integer.parseInt(values.get(3)),
                 Integer.parseInt(values.get(4)), values.get(5).isEmpty() ? null : Integer.valueOf(values.get(5)),
-                Double.parseDouble(values.get(6)));
+                Double.parseDouble(values.get(6)), Boolean.parseBoolean(values.get(12)));
         Function<String, Path> saved = name -> name.isEmpty() ? null : file.resolveSibling(name);
         return new TestVerdict(values.get(0), values.get(1), TestVerdict.Kind.valueOf(values.get(2)), orders,
                 values.get(7), values.get(8).lines().toList(),

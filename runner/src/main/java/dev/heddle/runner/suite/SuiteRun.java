@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
@@ -82,7 +81,9 @@ public final class SuiteRun {
             for (int i = 0; i < jobs; i++) {
                 workers.execute(() -> work(queue));
             }
-            return collect(runs, queue, receiver);
+            List<TestVerdict> verdicts = collect(runs, queue, receiver);
+            SuiteReports.neglect(verdicts).ifPresent(listener::note);
+            return verdicts;
         } finally {
             returned.set(true);
             workers.shutdown();
@@ -144,12 +145,6 @@ public final class SuiteRun {
                 }
             }
             listener.progress(SuiteProgress.of(runs, options.plan(), queue.nanosLeft()).line());
-        }
-        long neglected = runs.stream().map(ClassRun::outlook).filter(one -> one.orders() == 1 && !one.over())
-                .mapToLong(ClassSearch.Outlook::openTests).sum();
-        if (options.plan().isTimed() && options.plan().executions() > 1 && neglected > 0 && !control.stopRequested()) {
-            listener.note("the time was used up before " + Quantity.of(neglected, "concurrent test")
-                    + " ran in a second order, so a race there was not looked for; give the run more time");
         }
         return runs.stream().filter(latest::containsKey).flatMap(run -> latest.get(run).verdicts().stream()).toList();
     }

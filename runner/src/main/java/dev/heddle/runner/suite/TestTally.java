@@ -12,6 +12,8 @@ final class TestTally {
 
     /** True if the framework has skipped the test on purpose. */
     boolean skipped;
+    /** See {@link TestVerdict.Executions#neglected}. */
+    boolean neglected;
 
     /** A failing trial, if possible one in which no other test has failed before; or null. */
     Trial failing;

@@ -51,8 +51,9 @@ public record TestVerdict(
      *
      * @param firstFailed the number of the first that failed, from 0; null if none did
      * @param seconds the test's share of the real time that its class took
+     * @param neglected true if the test is concurrent, but the time budget has left it only the fixed order
      */
-    public record Executions(int count, int failed, Integer firstFailed, double seconds) {}
+    public record Executions(int count, int failed, Integer firstFailed, double seconds, boolean neglected) {}
 
     /**
      * The files of a failure. Each is null if it could not be written.

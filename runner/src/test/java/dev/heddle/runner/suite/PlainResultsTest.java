@@ -29,7 +29,8 @@ class PlainResultsTest {
     }
 
     private static TestVerdict verdict(String test, Kind outcome) {
-        return new TestVerdict("C", test, outcome, new TestVerdict.Executions(1, 0, null, 0), "why", List.of(), null);
+        return new TestVerdict("C", test, outcome, new TestVerdict.Executions(1, 0, null, 0, false), "why",
+                List.of(), null);
     }
 
     private static List<String> outcomes(List<TestVerdict> verdicts) {
@@ -124,7 +125,7 @@ class PlainResultsTest {
 
     @Test
     void aTestThatHasFailedByItselfStaysFailedWhenItsSlowFixtureIsRejected() {
-        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0, 0);
+        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0, 0, false);
         List<TestVerdict> verdicts = Stream.of(TestProgress.FIXTURE, "a")
                 .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
         ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);

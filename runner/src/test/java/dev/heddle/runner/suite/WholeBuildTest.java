@@ -98,10 +98,12 @@ class WholeBuildTest {
     }
 
     @Test
-    void concurrentTestsThatGotNoTimeAreMentioned() {
-        run("Mixed", new OrderPlan(1, null, 30, 1));
+    void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
+        List<TestVerdict> verdicts = List.copyOf(run("Mixed", new OrderPlan(1, null, 30, 1)).values());
+        String markdown = Files.readString(new SuiteReports(verdicts, folder).writeMarkdown());
 
         assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
+        assertTrue(markdown.contains("the time was used up before 2 concurrent tests ran"), markdown);
     }
 
     @Test
@@ -174,7 +176,7 @@ class WholeBuildTest {
 
     @Test
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
-        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4, 0.5),
+        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4, 0.5, true),
                 "fails", List.of("one", "two"), new TestVerdict.Saved(folder.resolve("a.schedule"), null, "replay"));
         Path first = new SuiteResults(new Share(1, 2), List.of(flaky)).write(folder);
         Path second = new SuiteResults(new Share(2, 2), List.of()).write(folder);

@@ -59,6 +59,7 @@ final class MergeCommand extends Subcommand {
             throw new UsageException("no part has run a test; give the folders that were passed to --out");
         }
         verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
+        SuiteReports.neglect(verdicts).ifPresent(output()::remark);
         return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, result -> result);
     }
 
