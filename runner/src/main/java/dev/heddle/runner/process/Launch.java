@@ -18,6 +18,8 @@ public final class Launch {
 
     /** The property in which a build plugin passes the prefix of its replay command. */
     private static final String REPLAY = "heddle.replay";
+    /** The property with the folder from which that command resolves a relative path. */
+    private static final String MODULE = "heddle.module";
 
     private Launch() {}
 
@@ -29,7 +31,11 @@ public final class Launch {
     /** Returns the command that replays a schedule: the build tool's, if one started this JVM. */
     public static String replayCommand(String schedule, List<String> arguments) {
         String ofBuild = System.getProperty(REPLAY);
-        return ofBuild == null ? commandLine(arguments) : ofBuild + quoted(schedule);
+        String module = System.getProperty(MODULE);
+        boolean inModule = module != null && schedule.startsWith(module + File.separator);
+        return ofBuild == null
+                ? commandLine(arguments)
+                : ofBuild + quoted(inModule ? schedule.substring(module.length() + 1) : schedule);
     }
 
     /** Returns true if a build tool has started this JVM, and shows its messages. */

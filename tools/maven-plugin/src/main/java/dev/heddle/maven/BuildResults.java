@@ -3,15 +3,24 @@ package dev.heddle.maven;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.maven.execution.BuildFailure;
+import org.apache.maven.execution.BuildSummary;
+import org.apache.maven.execution.MavenExecutionResult;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.lifecycle.LifecycleExecutionException;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.project.MavenProject;
 import org.eclipse.aether.SessionData;
+
 /** The results of the goal {@code test} in the modules of one build, and the time that is left. Thread-safe. */
 final class BuildResults {
     private final Set<String> ended = new HashSet<>();
     private final List<Path> files = new ArrayList<>();
+    private final Map<MavenProject, MojoFailureException> deferred = new LinkedHashMap<>();
     private long spentNanos;
     private boolean tried;
     private boolean checked;
@@ -64,5 +73,28 @@ final class BuildResults {
 
     synchronized List<Path> files() {
         return List.copyOf(files);
+    }
+
+    /** Records the failure of a module, after which the other modules still run. */
+    synchronized void defer(MavenProject module, MojoFailureException failure) {
+        deferred.putIfAbsent(module, failure);
+    }
+
+    /**
+     * Marks the modules with deferred failures as failed, which fails the build.
+     *
+     * @throws MojoFailureException if the module that is still running is among them
+     */
+    synchronized void failDeferred(MavenExecutionResult build, MavenProject running) throws MojoFailureException {
+        MojoFailureException own = deferred.remove(running);
+        deferred.forEach((module, failure) -> {
+            BuildSummary before = build.getBuildSummary(module);
+            build.addBuildSummary(new BuildFailure(module, before == null ? 0 : before.getTime(), failure));
+            build.addException(new LifecycleExecutionException(
+                    "tests of " + module.getArtifactId() + ": " + failure.getMessage(), null, module, failure));
+        });
+        if (own != null) {
+            throw own;
+        }
     }
 }

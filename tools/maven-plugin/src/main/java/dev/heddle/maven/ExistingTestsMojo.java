@@ -16,21 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.lifecycle.LifecycleExecutor;
+import org.apache.maven.model.Build;
 import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
-import org.apache.maven.plugins.annotations.Execute;
-import org.apache.maven.plugins.annotations.LifecyclePhase;
-import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
-import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.FileUtils;
 
@@ -108,6 +104,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             for (ResultJson result : results) {
                 requirePassed(result);
             }
+        } else {
+            results.forEach(result -> failureOf(result).ifPresent(failure -> results().defer(project(), failure)));
         }
         end(false);
     }
@@ -134,7 +132,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             }
             Path selected = Files.write(temporary.resolve("tests"), launch.tests());
             ResultJson result = heddle(options(launch, folder).put("--selected", selected)
-                    .put("--time", timeLeft(remaining)), launch, "-Dheddle.replay=" + replayCommand());
+                    .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
+                    List.of("-Dheddle.replay=" + replayCommand(), "-Dheddle.module=" + base()));
             int exit = (int) result.number("exit");
             if (!List.of(PASSED, FAILED, REJECTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
                 throw new MojoExecutionException(result.text("message"));
@@ -148,6 +147,17 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         } finally {
             FileUtils.deleteDirectory(temporary.toFile());
         }
+    }
+
+    /** Returns the class path of the tests, which stands in for the module path of a project that has one. */
+    private List<String> classPath(TestLaunch launch, Path temporary) throws IOException {
+        List<String> entries = new ArrayList<>(launch.classPath());
+        Build build = project().getBuild();
+        if (Stream.of(build.getOutputDirectory(), build.getTestOutputDirectory()).anyMatch(ModuleServices::isModule)) {
+            getLog().info("the modules run on the class path, so a test of their names or their encapsulation fails");
+            entries.add(ModuleServices.write(entries, temporary.resolve("services")).toString());
+        }
+        return entries;
     }
 
     private Options options(TestLaunch launch, Path folder) {
@@ -202,9 +212,16 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     private static void requirePassed(ResultJson result) throws MojoFailureException {
-        if (result.number("exit") == FAILED) {
-            throw new MojoFailureException(result.text("message") + "; see above, and " + result.text("report"));
+        Optional<MojoFailureException> failure = failureOf(result);
+        if (failure.isPresent()) {
+            throw failure.get();
         }
+    }
+
+    private static Optional<MojoFailureException> failureOf(ResultJson result) {
+        return Optional.of(result).filter(json -> json.number("exit") == FAILED)
+                .map(json -> new MojoFailureException(
+                        json.text("message") + "; see above, and " + json.text("report")));
     }
 
     private BuildResults results() {
@@ -229,7 +246,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             ResultJson all = heddle(new Options("merge", "--partial").put("--out", folder)
                     .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + all.text("message") + "; as Markdown in " + all.text("markdown"));
-            requirePassed(all);
+            results().failDeferred(session().getResult(), project());
         }
     }
 }

@@ -109,13 +109,12 @@ abstract class HeddleMojo extends AbstractMojo {
         return commandLine(CommandLine.SHORT_RUN).run(options.add(List.of("--json")).list());
     }
 
-    /** Runs a CLI command in a JVM like that of the build's tests, with one more flag. Returns its JSON. */
-    final ResultJson heddle(Options options, TestLaunch launch, String flag) throws IOException {
-        List<String> flags = Stream.concat(launch.flags().stream(), Stream.of(flag)).toList();
+    /** Runs a CLI command in a JVM like that of the build's tests, with further flags. Returns its JSON. */
+    final ResultJson heddle(Options options, TestLaunch launch, List<String> more) throws IOException {
+        List<String> flags = Stream.concat(launch.flags().stream(), more.stream()).toList();
         CommandLine.Host host =
                 new CommandLine.Host(Path.of(launch.javaHome()), Path.of(launch.folder()), launch.environment());
-        return commandLine(flags, host)
-                .run(options.add(List.of("--json")).putAll("--classpath", launch.classPath()).list());
+        return commandLine(flags, host).run(options.add(List.of("--json")).list());
     }
 
     /** Runs a CLI command in the terminal. Returns its exit code. */

@@ -1,0 +1,6 @@
+package com.example;
+
+public class Cleanup implements Runnable {
+    @Override
+    public void run() {}
+}

@@ -1,0 +1,5 @@
+module com.example {
+    uses Runnable;
+
+    provides Runnable with com.example.Cleanup;
+}

@@ -1,0 +1,44 @@
+package dev.heddle.maven;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import java.io.IOException;
+import java.lang.module.FindException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The services that {@code module-info.java} provides, in the form in which a class path declares them. */
+final class ModuleServices {
+    private ModuleServices() {}
+
+    /** Returns true if a folder of classes is a module. */
+    static boolean isModule(String folder) {
+        return Files.exists(Path.of(folder, "module-info.class"));
+    }
+
+    /** Declares the services of a class path's modules in a folder, which can then be added to that class path. */
+    static Path write(List<String> classPath, Path folder) throws IOException {
+        Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+        for (String entry : classPath) {
+            for (ModuleDescriptor.Provides provides : providedBy(entry)) {
+                Files.write(services.resolve(provides.service()), provides.providers(), CREATE, APPEND);
+            }
+        }
+        return folder;
+    }
+
+    private static List<ModuleDescriptor.Provides> providedBy(String entry) {
+        try {
+            return !isModule(entry) && !entry.endsWith(".jar")
+                    ? List.of()
+                    : ModuleFinder.of(Path.of(entry)).findAll().stream()
+                            .flatMap(module -> module.descriptor().provides().stream()).toList();
+        } catch (FindException noModule) {
+            return List.of();
+        }
+    }
+}
