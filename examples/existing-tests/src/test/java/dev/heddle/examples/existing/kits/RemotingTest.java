@@ -3,7 +3,6 @@ package dev.heddle.examples.existing.kits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import akka.actor.typed.javadsl.Receive;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
