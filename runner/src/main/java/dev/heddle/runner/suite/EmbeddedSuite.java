@@ -33,9 +33,9 @@ import java.util.stream.Collectors;
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
  *
- * <p>The properties {@code heddle.executions}, {@code time}, {@code seed}, {@code beginsAt}, {@code jobs}, {@code share},
- * {@code writeKnownFlaky} and {@code schedule}, or their environment variables, have the meaning of the options of
- * {@code heddle test}.
+ * <p>The properties {@code heddle.executions}, {@code time}, {@code seed}, {@code beginsAt}, {@code jobs},
+ * {@code share}, {@code writeKnownFlaky} and {@code schedule}, or their environment variables, have the meaning of the
+ * options of {@code heddle test}.
  */
 public final class EmbeddedSuite {
     /**
