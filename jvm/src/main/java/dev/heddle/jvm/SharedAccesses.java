@@ -28,10 +28,8 @@ final class SharedAccesses {
         this.preemptions = preemptions;
     }
 
-    /** @param remember true to keep knowing which variables are shared */
-    void reset(boolean remember) {
-        variables.values().removeIf(variable -> !remember || !variable.shared);
-        variables.values().forEach(variable -> variable.object = variable.by = null);
+    void reset() {
+        variables.clear();
         concurrent = false;
         update();
     }
@@ -61,11 +59,15 @@ final class SharedAccesses {
             Variable variable = variables.get(name);
             if (variable == null) {
                 variable = new Variable();
+                variable.shared = preemptions.sharedVariables().contains(name);
                 variables.put(name, variable);
             }
             // A task has the name of the actor that submitted it, but runs independently of that actor.
             Object by = thread.process.jvm.port.handled() instanceof Pool.Submitted task ? task : thread.owner();
-            variable.shared |= variable.by != null && variable.by != by && variable.object == object;
+            if (!variable.shared && variable.by != null && variable.by != by && variable.object == object) {
+                variable.shared = true;
+                preemptions.sharedVariables().add(name);
+            }
             variable.object = object;
             variable.by = by;
             operation(thread, variable.shared || isConcurrent(object), place);

@@ -332,8 +332,7 @@ public final class SimulatedJvm {
         tcp.reset();
         background.releaseResources();
         machines.forEach(SimulatedMachine::reset);
-        // An execution that lists all its deviations can be repeated without knowing the executions before it.
-        accesses.reset(world.deviations().areEnabled());
+        accesses.reset();
         background.statics = statics;
         observed = background;
     }

@@ -8,6 +8,7 @@ import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class Preemptions {
     private final Map<String, List<Planned>> plannedAt = new HashMap<>();
     /** The number of operations in the current step, by owner and place. */
     private final Map<Place, Integer> reached = new HashMap<>();
+    private final Set<String> sharedVariables = new HashSet<>();
     private Rng rng;
     private double chance;
     private int left;
@@ -63,7 +65,16 @@ public final class Preemptions {
     void clear() {
         planned.clear();
         plannedAt.clear();
+        sharedVariables.clear();
         left = 0;
+    }
+
+    /**
+     * Returns the modifiable set of the fields and classes that several threads have touched in this execution. A
+     * search may add those of an earlier execution before any code runs.
+     */
+    public Set<String> sharedVariables() {
+        return sharedVariables;
     }
 
     /** Draws the preemptions of the rest of this execution from a generator. */

@@ -57,6 +57,8 @@ final class ClassSearch {
     private volatile Outlook outlook = new Outlook(0, 0, 0, 0, 0, 0, false);
     /** The tests that the next order is expected to run. */
     private volatile TestSelection upcoming;
+    /** The variables that several threads have touched in the fixed order. */
+    private volatile Set<String> shared = Set.of();
 
     /**
      * The figures by which a class gets further orders.
@@ -105,12 +107,15 @@ final class ClassSearch {
     }
 
     private Trial search(TestExecutor own, TestSelection tests, int number) {
-        return own.search(fixed(tests), "", new NumberedExecution(options.plan().seed(), number));
+        return options.plan().executions() == 1
+                ? own.replay(fixed(tests), "")
+                : own.search(fixed(tests), "", new NumberedExecution(options.plan().seed(), number), shared);
     }
 
     private void begin() {
         options.kept().forEach(this::replayIfSelected);
         Trial first = options.plan().executions() == 0 ? null : execute(0, null);
+        shared = first == null ? shared : first.shared();
         if (first != null && options.plan().isTimed() && first.progress().isComplete()) {
             findSequentialTests(first);
         }

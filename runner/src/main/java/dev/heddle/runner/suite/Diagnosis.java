@@ -66,7 +66,7 @@ record Diagnosis(
         Order fixed = Order.fixed(selection, original.order().beginsAt());
         Examples found = known;
         for (int i = 0; i < orders && !found.isComplete(); i++) {
-            Trial trial = executor.search(fixed, test, new NumberedExecution(seed, i));
+            Trial trial = executor.search(fixed, test, new NumberedExecution(seed, i), original.shared());
             found = new Examples(found.failing == null && trial.failedAs(original, test) ? trial : found.failing,
                     found.passing == null && trial.passed(test) ? trial : found.passing);
         }

@@ -18,7 +18,6 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.RandomDeviations;
 import dev.heddle.harness.strategy.ScheduleReplay;
@@ -27,7 +26,6 @@ import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.harness.world.World;
 import dev.heddle.runner.UsageException;
 import java.util.ArrayList;
@@ -36,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -82,16 +81,21 @@ final class TestExecutor implements AutoCloseable {
      *
      * @param fixed the fixed order of the tests
      * @param focus the test after which the execution ends; empty to run all
+     * @param shared the variables at which to aim preemptions. An executor does not learn them from its own earlier
+     *     executions, because an order would then depend on the worker that runs it.
      */
-    Trial search(Order fixed, String focus, NumberedExecution execution) {
+    Trial search(Order fixed, String focus, NumberedExecution execution, Set<String> shared) {
         if (execution.number() == 0) {
-            return replay(fixed, focus);
+            // Watching the accesses reveals which variables are shared.
+            return run(fixed, focus, StepListener.NONE, world -> world.deviations().watch(place -> {}));
         }
         Order order = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
         long seed = execution.rng().nextLong();
         TestProgram program = open(order, focus).program;
-        return run(order, focus, StepListener.NONE, world -> world.deviations().search(
-                new RandomDeviations(world, seed, program.progress()::count)));
+        return run(order, focus, StepListener.NONE, world -> {
+            world.preemptions().sharedVariables().addAll(shared);
+            world.deviations().search(new RandomDeviations(world, seed, program.progress()::count));
+        });
     }
 
     /**
@@ -101,7 +105,7 @@ final class TestExecutor implements AutoCloseable {
     Optional<Trial> passesQuickly(Order fixed, String test, NumberedExecution execution) {
         hurried = true;
         try {
-            return Optional.of(search(fixed, "", execution))
+            return Optional.of(search(fixed, "", execution, Set.of()))
                     .filter(trial -> trial.passed(test) && trial.steps() < TestProgram.MAX_STEPS * HURRIED);
         } finally {
             hurried = false;
@@ -171,7 +175,9 @@ final class TestExecutor implements AutoCloseable {
         List<Event> chosen = coordinator.world().deviations().chosen();
         return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),
                 history.steps() - stepsBefore,
-                31 * sequence[0] + chosen.stream().filter(Preempt.class::isInstance).toList().hashCode());
+                31 * sequence[0] + chosen.stream().filter(Preempt.class::isInstance).toList().hashCode(),
+                // The code of an abandoned execution may still be running.
+                opened == own ? Set.copyOf(coordinator.world().preemptions().sharedVariables()) : Set.of());
     }
 
     private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {

@@ -7,6 +7,7 @@ import dev.heddle.harness.suite.TestResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One execution of some tests, with its results.
@@ -14,8 +15,11 @@ import java.util.Optional;
  * @param failures the failures by the names of their tests
  * @param steps the number of steps that the execution took
  * @param fingerprint a hash of the sequence of the steps, and of the places of preemptions
+ * @param shared the variables that several threads are known to touch
  */
-record Trial(Order order, TestProgress progress, Map<String, TestFailure> failures, long steps, long fingerprint) {
+record Trial(
+        Order order, TestProgress progress, Map<String, TestFailure> failures, long steps, long fingerprint,
+        Set<String> shared) {
     /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
         TestResult result = progress.result(test);

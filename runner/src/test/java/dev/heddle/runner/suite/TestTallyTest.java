@@ -13,6 +13,7 @@ import dev.heddle.harness.suite.TestResult.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TestTallyTest {
@@ -34,7 +35,7 @@ class TestTallyTest {
             }
         }
         progress.ended(true);
-        return new Trial(null, progress, failures, 0, 0);
+        return new Trial(null, progress, failures, 0, 0, Set.of());
     }
 
     private static Trial trial(Status status) {
@@ -113,14 +114,14 @@ class TestTallyTest {
     void theFixturePassesOnlyIfAllTestsHaveRun() {
         assertTrue(trial(Status.PASSED).passed(TestProgress.FIXTURE));
         assertFalse(trial(Status.PASSED).passed("unknown"));
-        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0).passed(TestProgress.FIXTURE));
+        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, Set.of()).passed(TestProgress.FIXTURE));
     }
 
     @Test
     void twoFailuresAreAlikeIfTheyHaveTheSameTypeAndPlace() {
         Trial failing = trial(Status.FAILED);
         Trial other = new Trial(
-                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0);
+                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0, Set.of());
 
         assertTrue(trial(Status.FAILED).failedAs(failing, TEST));
         assertFalse(other.failedAs(failing, TEST));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -121,6 +123,21 @@ class WholeBuildTest {
 
         assertEquals(alone.message(), shared.message());
         assertEquals(alone.executions().firstFailed(), shared.executions().firstFailed());
+    }
+
+    @Test
+    void anOrderDoesNotDependOnTheEarlierOrdersOfItsWorker() {
+        Order fixed = Order.fixed(TestSelection.parse(PACKAGE + "SharedFields"), null);
+        try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), () -> false)) {
+            assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), Set.of()).shared()
+                    .contains("dev/heddle/awkward/SharedFields.left"));
+            for (int number = 1; number <= 10; number++) {
+                NumberedExecution execution = new NumberedExecution(1, number);
+                Order afterSameClass = worker.search(fixed, "", execution, Set.of()).order();
+                worker.replay(Order.fixed(TestSelection.parse(PACKAGE + "Mixed"), null), "");
+                assertEquals(afterSameClass, worker.search(fixed, "", execution, Set.of()).order());
+            }
+        }
     }
 
     @Test
