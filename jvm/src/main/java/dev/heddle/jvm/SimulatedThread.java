@@ -140,6 +140,7 @@ public final class SimulatedThread {
 
     /** Registers a new thread of the application. The real thread starts only when the engine chooses it. */
     void start(Thread thread) {
+        interrupted = thread.isInterrupted();
         carrier = Carrier.add(thread, process.jvm);
         carrier.jvm = process.jvm;
         carrier.mounted = this;

@@ -4,6 +4,7 @@ import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.util.Objects;
 import java.util.concurrent.ForkJoinWorkerThread;
 
@@ -63,9 +64,10 @@ public final class ThreadCalls {
     @Intercept.Body(value = "java.lang.Thread.dispatchUncaughtException", when = "runsNode")
     public static void uncaught(Thread thread, Throwable thrown) {
         SimulatedThread own = SimulatedThread.current();
-        Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler() instanceof ThreadGroup
-                ? own.process.defaultHandler
-                : thread.getUncaughtExceptionHandler();
+        Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
+        if (handler instanceof ThreadGroup group && !handlesExceptions(group)) {
+            handler = own.process.defaultHandler;
+        }
         try {
             if (handler == null || thrown instanceof VirtualMachineError) {
                 if (own.process.errorStream != null && !(thrown instanceof VirtualMachineError)) {
@@ -83,6 +85,17 @@ public final class ThreadCalls {
         }
     }
 
+    /** Returns true if the application has overridden the handler of a group or of one of its ancestors. */
+    private static boolean handlesExceptions(ThreadGroup group) {
+        try {
+            return group != null && (handlesExceptions(group.getParent())
+                    || group.getClass().getMethod("uncaughtException", Thread.class, Throwable.class)
+                            .getDeclaringClass().getClassLoader() instanceof RewriterOwner);
+        } catch (NoSuchMethodException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     @Intercept.Body("java.lang.Thread.setDefaultUncaughtExceptionHandler")
     public static void setDefaultHandler(Thread.UncaughtExceptionHandler handler) {
         Carrier.current().dependsOnProcess();
@@ -95,9 +108,9 @@ public final class ThreadCalls {
         return Carrier.current().process().defaultHandler;
     }
 
-    /** Returns true if the calling thread runs a node's code, and the given thread is another thread. */
+    /** Returns true if the calling thread runs a node's code, and the given thread is another, started thread. */
     public static boolean isOther(Thread thread) {
-        return thread != Thread.currentThread() && runsNode();
+        return thread != Thread.currentThread() && runsNode() && thread.getState() != Thread.State.NEW;
     }
 
     /** Interrupts another thread of this simulation. Ignores all other threads. */
@@ -142,6 +155,9 @@ public final class ThreadCalls {
     @Intercept.Body(value = "java.lang.Thread.getState|java.lang.Thread.threadState", when = "isKnown")
     public static Thread.State state(Thread target) {
         SimulatedThread thread = SimulatedThread.on(target);
+        if (thread.spinning.isPausing()) {
+            return Thread.State.RUNNABLE;
+        }
         return switch (thread.state) {
             case NEW, RUNNING, READY, PREEMPTED -> Thread.State.RUNNABLE;
             case PARKED, SLEEPING, WAITING -> thread.waitsForever() ? Thread.State.WAITING : Thread.State.TIMED_WAITING;

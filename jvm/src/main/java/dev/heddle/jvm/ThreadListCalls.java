@@ -81,6 +81,11 @@ public final class ThreadListCalls {
         return threads.length;
     }
 
+    @Intercept.Body("java.lang.ThreadGroup.interrupt")
+    public static void interrupt(ThreadGroup group) {
+        liveIn(group, true).forEach(Thread::interrupt);
+    }
+
     // ---- management ----
 
     @Intercept.Body(BEAN + "getThreadCount?")

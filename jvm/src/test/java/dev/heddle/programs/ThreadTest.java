@@ -132,4 +132,45 @@ class ThreadTest {
             noteTime("ended");
         }));
     }
+
+    @Test
+    void anInterruptBeforeTheStartIsKept() {
+        assertEquals("true\ntrue\nfalse", story(() -> {
+            Thread thread = new Thread(() -> note(Thread.interrupted()));
+            thread.interrupt();
+            thread.start();
+            note(thread.isInterrupted());
+            thread.join();
+            note(thread.isInterrupted());
+        }));
+    }
+
+    @Test
+    void aGroupInterruptsItsThreadsAndHandlesTheirExceptions() {
+        assertEquals("handled sleep interrupted", story(() -> {
+            ThreadGroup group = new ThreadGroup("workers") {
+                @Override
+                public void uncaughtException(Thread thread, Throwable thrown) {
+                    note("handled " + thrown.getMessage());
+                }
+            };
+            new Thread(new ThreadGroup(group, "inner"), Simulation.unchecked(() -> Thread.sleep(9_000))).start();
+            Thread.sleep(1_000);
+            group.interrupt();
+        }));
+    }
+
+    @Test
+    void aThreadThatYieldsIsRunnable() {
+        assertEquals("RUNNABLE", story(() -> {
+            Thread thread = start("spinner", () -> {
+                while (!Thread.interrupted()) {
+                    Thread.yield();
+                }
+            });
+            Thread.sleep(1_000);
+            note(thread.getState());
+            thread.interrupt();
+        }));
+    }
 }

@@ -164,7 +164,7 @@ public final class OutsideCalls {
     }
 
     @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy?",
-        "java.lang.Thread.stop?", "java.lang.Thread.suspend?", "java.lang.ThreadGroup.interrupt"})
+        "java.lang.Thread.stop?", "java.lang.Thread.suspend?"})
     public static void beforeChangeOfJvm() {
         if (Instructions.isSimulated()) {
             throw Carrier.refusal("changed the security settings of the JVM, or stopped threads by force",
