@@ -22,7 +22,7 @@ final class Spinning {
     private static final long FIRST_PAUSE_NANOS = 500_000;
     private static final long GIVE_WAY_NANOS = 100_000;
 
-    /** A pause lasts the time paused so far divided by this number, so a long wait needs few steps. */
+    /** A pause lasts the time waited so far divided by this number, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
@@ -43,6 +43,13 @@ final class Spinning {
     private long dueNanos = FIRST_PAUSE_NANOS;
 
     private long pausedNanos;
+
+    /** The part of {@link #pausedNanos} since another spinning thread last let this thread advance. */
+    private long waitedNanos;
+
+    /** The polls since the thread last gave way, and those of the round before if it ended in a pause, or else -1. */
+    private int polls;
+    private int pollsBeforePause = -1;
     private boolean pausing;
 
     /** The thread's number of suspensions after its last pause. */
@@ -57,6 +64,9 @@ final class Spinning {
         dueNanos = FIRST_PAUSE_NANOS;
         places.clear();
         pausedNanos = 0;
+        waitedNanos = 0;
+        polls = 0;
+        pollsBeforePause = -1;
         suspensions = thread.suspensions;
     }
 
@@ -66,6 +76,7 @@ final class Spinning {
 
     /** Charges the thread for an operation. */
     void spend(int nanos) {
+        polls++;
         if (canPause() && (owedNanos += nanos) >= dueNanos) {
             owedNanos = 0;
             if (isInLoop()) {
@@ -79,11 +90,28 @@ final class Spinning {
      * at once.
      */
     void giveWay(int nanos) {
-        if (canPause() && (pausedNanos < PRECISION * GIVE_WAY_NANOS
-                || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS))) {
+        if (!canPause()) {
+            return;
+        }
+        if (hasTakenTurn()) {
+            waitedNanos = 0;
+        }
+        boolean due = pausedNanos < PRECISION * GIVE_WAY_NANOS || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS);
+        pollsBeforePause = due ? polls : -1;
+        polls = 0;
+        if (due) {
             owedNanos = 0;
             pause(GIVE_WAY_NANOS);
         }
+    }
+
+    /**
+     * Returns true if the loop has taken another path after its pause, while another thread spins too. Such threads
+     * hand work to each other, and each handoff lasts a pause, so their pauses must not grow.
+     */
+    private boolean hasTakenTurn() {
+        return pollsBeforePause >= 0 && polls != pollsBeforePause && thread.process.jvm.suspended.stream()
+                .anyMatch(other -> other.process == thread.process && other.spinning.pausing);
     }
 
     private boolean canPause() {
@@ -104,7 +132,7 @@ final class Spinning {
     }
 
     private long nextPause(long shortestNanos) {
-        return Math.max(shortestNanos, Math.min(LONGEST_PAUSE_NANOS, pausedNanos / PRECISION));
+        return Math.max(shortestNanos, Math.min(LONGEST_PAUSE_NANOS, waitedNanos / PRECISION));
     }
 
     private void pause(long shortestNanos) {
@@ -119,6 +147,7 @@ final class Spinning {
         } else if (Frames.canBePreempted(thread)) {
             long nanos = nextPause(shortestNanos);
             pausedNanos += nanos;
+            waitedNanos += nanos;
             dueNanos = nextPause(FIRST_PAUSE_NANOS);
             pausing = true;
             try {

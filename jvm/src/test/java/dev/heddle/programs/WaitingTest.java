@@ -252,4 +252,22 @@ class WaitingTest {
             noteTime("done");
         }));
     }
+
+    @Test
+    void handoffsBetweenSpinningThreadsDoNotSlowDown() {
+        assertEquals("done at 0s\ndone at 0s", story(() -> {
+            AtomicLong turn = new AtomicLong();
+            for (int first : List.of(0, 1)) {
+                start("player", () -> {
+                    for (int own = first; own < 2_000; own += 2) {
+                        while (turn.get() != own) {
+                            Thread.yield();
+                        }
+                        turn.set(own + 1);
+                    }
+                    noteTime("done");
+                });
+            }
+        }));
+    }
 }
