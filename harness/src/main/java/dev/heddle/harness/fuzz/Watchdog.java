@@ -126,7 +126,19 @@ public final class Watchdog {
         }
         thread = running;
         Limit limit = progress.limit().apply(position);
-        return spentNanos < limit.nanos() ? null : limit.exceededBy(thread);
+        if (spentNanos < limit.nanos()) {
+            return null;
+        }
+        boolean blocked = !progress.spansSteps() && thread.getState() == Thread.State.BLOCKED;
+        return blocked ? blockedOnRealLock() : limit.exceededBy(thread);
+    }
+
+    /** Reports a limit of Heddle. A thread that needs a simulated lock is suspended before it can block. */
+    private UncontrolledBehavior blockedOnRealLock() {
+        return new UncontrolledBehavior(
+                "a thread needs a lock of the JDK that a waiting thread holds, and that Heddle does not simulate",
+                "guard the shared object, such as a PrintWriter or a Vector, with a separate lock",
+                new UncontrolledBehavior.HangingThread(thread));
     }
 
     private void count(ThreadSample sample, ThreadSample last, boolean withWaiting) {

@@ -1,6 +1,7 @@
 package dev.heddle.harness.fuzz;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -182,6 +183,9 @@ class WatchdogTest {
                 Thread.onSpinWait();
             }
             assertEquals(Activity.WAITING, ThreadSample.of(waiting).activity());
+            watchdog = new Watchdog(waiting, Watchdog.Progress.ofSteps(() -> step), thread -> sample());
+            assertTrue(hangsAfter(Activity.WAITING, 0, 0, 2 * LOOKS) > 0);
+            assertFalse(watchdog.check().exceedsLimit(), "a real lock is no livelock of the application");
         }
         waiting.join();
     }
