@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.random.Mix64;
+import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -105,11 +106,16 @@ public final class StaticState {
         return known;
     }
 
-    /** Returns the system properties. */
-    public Properties properties(Properties real) {
-        if (properties == null) {
-            properties = (Properties) (defined == null ? real : defined.properties(real)).clone();
-            properties.putAll(defined == null ? region.properties() : Map.of());
+    /** Returns the system properties of a JVM whose system class loader is {@code loader}. */
+    public Properties properties(Properties real, ClassLoader loader) {
+        if (properties == null && defined != null) {
+            properties = (Properties) defined.properties(real, loader).clone();
+        } else if (properties == null) {
+            properties = (Properties) real.clone();
+            properties.putAll(region.properties());
+            if (loader instanceof RewriterOwner owner) {
+                properties.put("java.class.path", owner.classPath());
+            }
         }
         return properties;
     }

@@ -5,6 +5,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.jar.Attributes.Name;
 import java.util.jar.JarFile;
 
 /**
@@ -80,6 +83,12 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     @Override
     public ClassRewriter rewriter() {
         return classes.rewriter();
+    }
+
+    @Override
+    public String classPath() {
+        return String.join(
+                File.pathSeparator, classPath.entries().stream().map(entry -> entry.path().toString()).toList());
     }
 
     Scope scope(String className) {
@@ -152,12 +161,30 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private Class<?> define(String name, TargetClasses.Definition definition) {
         ClassPathEntry source = definition.source();
         ProtectionDomain domain = source == null ? null : domains.computeIfAbsent(source.path(), this::domainOf);
+        if (source != null && name.contains(".")) {
+            definePackage(name.substring(0, name.lastIndexOf('.')), source);
+        }
         Class<?> defined = defineClass(name, definition.bytes(), 0, definition.bytes().length, domain);
         IdentityHashes.assignByName(defined);
         if (source != null) {
             ofClassPath.add(defined);
         }
         return defined;
+    }
+
+    /** Gives a package the attributes of its jar, from which libraries read their own versions. */
+    private void definePackage(String name, ClassPathEntry source) {
+        try {
+            if (getDefinedPackage(name) == null) {
+                Function<Name, String> manifest = source::manifestAttribute;
+                definePackage(name, manifest.apply(Name.SPECIFICATION_TITLE),
+                        manifest.apply(Name.SPECIFICATION_VERSION), manifest.apply(Name.SPECIFICATION_VENDOR),
+                        manifest.apply(Name.IMPLEMENTATION_TITLE), manifest.apply(Name.IMPLEMENTATION_VERSION),
+                        manifest.apply(Name.IMPLEMENTATION_VENDOR), null);
+            }
+        } catch (IllegalArgumentException duplicate) {
+            // Another worker has just defined the package.
+        }
     }
 
     private ProtectionDomain domainOf(Path source) {

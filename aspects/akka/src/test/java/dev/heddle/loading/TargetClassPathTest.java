@@ -31,6 +31,7 @@ class TargetClassPathTest {
         try (TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(akka))) {
             URL jar = opened.load("akka.actor.ActorSystem").getProtectionDomain().getCodeSource().getLocation();
             assertTrue(jar.getPath().endsWith("-" + version + ".jar"), jar.getPath());
+            assertEquals(version, opened.load("akka.actor.ActorSystem").getPackage().getImplementationVersion());
             Callable<?> scenario = (Callable<?>) opened.load("dev.heddle.sample.Delivery").getDeclaredConstructor()
                     .newInstance();
 

@@ -7,8 +7,11 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.JdkRewriter;
+import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.rewriting.SerialVersion;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -87,23 +90,40 @@ public final class LoadingCalls {
         return SimulatedProcess.current().jvm().loader().loadClass(name);
     }
 
+    /** Returns true if code under test asks for the system class loader, itself or through a loader of the JDK. */
+    public static boolean asksForClassPath() {
+        return Carrier.current() != null && SimulatedJvm.outside(() -> StackWalker
+                .getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                        .dropWhile(type -> type != ClassLoader.class).dropWhile(LoadingCalls::isPartOfLoader).limit(1)
+                        .anyMatch(caller -> caller.getClassLoader() instanceof RewriterOwner
+                                && !SpecialCase.NEEDS_SYSTEM_LOADER.appliesTo(caller.getName()))));
+    }
+
+    private static boolean isPartOfLoader(Class<?> type) {
+        return type.getClassLoader() == null && (ClassLoader.class.isAssignableFrom(type.getNestHost())
+                || type.getName().equals("java.security.AccessController"));
+    }
+
     /** Returns the loader of the class path under test, which a real deployment has as its system class loader. */
-    @Intercept.Call(value = "java.lang.ClassLoader.getSystemClassLoader", by = Intercept.Callers.CODE_UNDER_TEST)
+    @Intercept.Body(value = "java.lang.ClassLoader.getSystemClassLoader", when = "asksForClassPath")
     public static ClassLoader systemLoader() {
-        Carrier carrier = Carrier.current();
-        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
-        return carrier == null || SpecialCase.NEEDS_SYSTEM_LOADER.appliesTo(caller.getName())
-                ? ClassLoader.getSystemClassLoader()
-                : carrier.process().jvm().loader();
+        return SimulatedProcess.current().jvm().loader();
     }
 
-    @Intercept.Call(value = "java.lang.ClassLoader.getSystemResource", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static URL systemResource(String name) {
-        return systemLoader().getResource(name);
+    public static boolean isRewritten(Class<?> type) {
+        return type.getClassLoader() instanceof RewriterOwner && classFile(type) != null;
     }
 
-    @Intercept.Call(value = "java.lang.ClassLoader.getSystemResourceAsStream", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static InputStream systemResourceAsStream(String name) {
-        return systemLoader().getResourceAsStream(name);
+    private static URL classFile(Class<?> type) {
+        return type.getClassLoader().getResource(type.getName().replace('.', '/') + ".class");
+    }
+
+    /** Returns the default {@code serialVersionUID} that a class has before it is rewritten. */
+    @Intercept.Body(value = "java.io.ObjectStreamClass.computeDefaultSUID", when = "isRewritten")
+    public static long serialVersion(Class<?> type) {
+        return Serializable.class.isAssignableFrom(type)
+                ? SimulatedJvm.outside(() -> SerialVersion.of(read(classFile(type))))
+                : 0;
     }
 }

@@ -36,7 +36,7 @@ public final class StaticCalls {
     @Intercept.Read("java.lang.System.props")
     public static Properties properties(Properties real) {
         SimulatedProcess process = SimulatedProcess.current();
-        return process == null ? real : process.statics().properties(real);
+        return process == null ? real : process.statics().properties(real, process.jvm().loader());
     }
 
     @Intercept.Body("java.lang.System.setProperties")

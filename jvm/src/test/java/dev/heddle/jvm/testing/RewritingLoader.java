@@ -32,6 +32,11 @@ public final class RewritingLoader extends ClassLoader implements RewriterOwner 
         return rewriter;
     }
 
+    @Override
+    public String classPath() {
+        return PACKAGE;
+    }
+
     private Scope scope(String name) {
         return name.startsWith(PACKAGE) || generated.containsKey(name) ? Scope.APPLICATION : Scope.JDK;
     }
