@@ -360,4 +360,13 @@ class OwnJvmTest {
             assertTrue(System.nanoTime() - before > Duration.ofSeconds(19).toNanos());
         }));
     }
+
+    @Test
+    void aProcessFindsItsOwnHandleAndBeans() {
+        assertEquals("2026-01-01T00:00:00Z\ntrue", story(() -> {
+            note(ProcessHandle.of(ProcessHandle.current().pid()).orElseThrow().info().startInstant().orElseThrow());
+            note(ManagementFactory.getPlatformMBeanServer()
+                    .isRegistered(ManagementFactory.getClassLoadingMXBean().getObjectName()));
+        }));
+    }
 }

@@ -7,6 +7,8 @@ import dev.heddle.jvm.SimulatedMachine;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -50,8 +52,25 @@ public final class MetricCalls {
         return Stream.empty();
     }
 
-    @Intercept.Body({"java.lang.ProcessHandleImpl.get", "java.lang.ProcessHandleImpl.parent"})
-    public static Object otherProcess() {
+    @Intercept.Body("java.lang.ProcessHandleImpl.get")
+    public static Object handleOf(long pid) {
+        return pid == pid() ? Optional.of(ProcessHandle.current()) : Optional.empty();
+    }
+
+    @Intercept.Body(value = "java.lang.ProcessHandleImpl.info", when = "isOwn")
+    public static Object info() {
+        Optional<String> java = Optional.of(System.getProperty("java.home") + "/bin/java");
+        return new ProcessInfo(java, java, Optional.of(new String[0]), Optional.of(Instant.ofEpochMilli(startMillis())),
+                Optional.of(Duration.ofNanos(cpuNanos())), Optional.ofNullable(System.getProperty("user.name")));
+    }
+
+    private record ProcessInfo(
+            Optional<String> command, Optional<String> commandLine, Optional<String[]> arguments,
+            Optional<Instant> startInstant, Optional<Duration> totalCpuDuration, Optional<String> user)
+            implements ProcessHandle.Info {}
+
+    @Intercept.Body("java.lang.ProcessHandleImpl.parent")
+    public static Object parent() {
         return Optional.empty();
     }
 

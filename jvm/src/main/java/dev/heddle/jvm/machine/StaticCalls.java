@@ -113,7 +113,8 @@ public final class StaticCalls {
         MBeanServer server = MBeanServerFactory.newMBeanServer();
         for (PlatformManagedObject bean : List.of(
                 ManagementFactory.getRuntimeMXBean(), ManagementFactory.getOperatingSystemMXBean(),
-                ManagementFactory.getMemoryMXBean(), ManagementFactory.getThreadMXBean())) {
+                ManagementFactory.getMemoryMXBean(), ManagementFactory.getThreadMXBean(),
+                ManagementFactory.getClassLoadingMXBean())) {
             try {
                 server.registerMBean(bean, bean.getObjectName());
             } catch (JMException e) {
