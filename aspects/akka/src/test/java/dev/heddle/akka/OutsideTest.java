@@ -46,7 +46,6 @@ class OutsideTest {
             Map.entry("Deadline.hasTimeLeft", "false"),
             Map.entry("scala.Platform", MILLIS),
             Map.entry("stamp", MILLIS),
-            Map.entry("pid", "1"),
             Map.entry("::nanoTime", NEXT_NANOS),
             Map.entry("::currentTimeMillis", MILLIS),
             Map.entry("::Instant", INSTANT),

@@ -142,10 +142,4 @@ public final class RandomCalls {
     private static long salt(Carrier carrier) {
         return Mix64.mix(carrier.outlivesExecution() ? 1 : carrier.process().statics().seed() + 1) >>> Integer.SIZE;
     }
-
-    /** Returns a constant in a simulation, because applications derive their own ids from the process id. */
-    @Intercept.Call(value = "java.lang.ProcessHandle.pid", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static long pid(ProcessHandle process) {
-        return Carrier.current() == null ? process.pid() : 1;
-    }
 }
