@@ -146,11 +146,17 @@ final class ClassVerdicts {
         }
         Diagnosis diagnosis = executor
                 .within(EXPLAINING_NANOS, () -> Diagnosis.of(executor, test, tally, files.options()))
-                .orElseGet(() -> new Diagnosis(null, null, tally.passing != null,
+                .orElseGet(() -> new Diagnosis(null, null, passesSomehow(test, tally),
                         List.of("There was no time to minimize and explain this order.")));
         return new Explained(diagnosis, diagnosis.failing() == null
                 ? unexplained.schedule()
                 : files.saveSchedule(test, diagnosis.failing().trial()));
+    }
+
+    /** Searches without a time limit if the test is known to be flaky, because the result then decides its outcome. */
+    private boolean passesSomehow(String test, TestTally tally) {
+        return tally.passing != null || isKnown(test) && !stopped.getAsBoolean()
+                && Diagnosis.passesInSomeOrder(executor, test, tally, files.options());
     }
 
     /** @param schedule null if it could not be saved */

@@ -21,16 +21,8 @@ record Diagnosis(
         TestExecutor.Recorded failing, TestExecutor.Recorded passing, boolean passesSomehow, List<String> lines) {
     /** Minimizes and explains the failure of a test. */
     static Diagnosis of(TestExecutor executor, String test, TestTally tally, SuiteOptions options) {
-        Examples examples = new Examples(tally.failing, tally.passing);
+        Examples examples = examples(executor, test, tally, options);
         TestSelection selection = examples.failing.order().selection();
-        if (examples.passing == null && tally.executions < ClassSearch.FEWEST_ORDERS && !tally.kept) {
-            // The other tests of a large class would take most of the time.
-            TestSelection alone = selection.with(List.of(test));
-            boolean failsAlone = executor.replay(Order.fixed(alone, options.plan().beginsAt()), test)
-                    .failedAs(examples.failing, test);
-            examples = search(executor, test, failsAlone ? alone : selection, options.plan().seed(),
-                    ClassSearch.FEWEST_ORDERS, examples, examples.failing);
-        }
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
             int orders = Math.max(ClassSearch.FEWEST_ORDERS, options.plan().isTimed()
                     ? Math.max(OrderPlan.EXECUTIONS, tally.executions)
@@ -46,6 +38,26 @@ record Diagnosis(
         return examples.passing == null && !tally.kept
                 ? unexplained(executor, test, examples)
                 : explained(executor, test, examples);
+    }
+
+    /** Returns the value of {@link #passesSomehow} without explaining the failure. */
+    static boolean passesInSomeOrder(TestExecutor executor, String test, TestTally tally, SuiteOptions options) {
+        return examples(executor, test, tally, options).passing != null;
+    }
+
+    /** Returns the trials of a tally. Looks for a passing one if the search has tried only a few orders. */
+    private static Examples examples(TestExecutor executor, String test, TestTally tally, SuiteOptions options) {
+        Examples known = new Examples(tally.failing, tally.passing);
+        if (!tally.isOpen()) {
+            return known;
+        }
+        TestSelection selection = known.failing.order().selection();
+        // The other tests of a large class would take most of the time.
+        TestSelection alone = selection.with(List.of(test));
+        boolean failsAlone =
+                executor.replay(Order.fixed(alone, options.plan().beginsAt()), test).failedAs(known.failing, test);
+        return search(executor, test, failsAlone ? alone : selection, options.plan().seed(),
+                ClassSearch.FEWEST_ORDERS, known, known.failing);
     }
 
     private static Diagnosis unexplained(TestExecutor executor, String test, Examples examples) {

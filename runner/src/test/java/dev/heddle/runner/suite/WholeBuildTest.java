@@ -161,6 +161,16 @@ class WholeBuildTest {
     }
 
     @Test
+    void aKnownTestThatFailsInTheFixedOrderStaysKnown() {
+        OrderPlan fixed = new OrderPlan(1, null, 1, OrderPlan.UNTIMED);
+        KnownFlaky growing = KnownFlaky.read(folder, true);
+        growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()));
+
+        assertEquals(List.of(Kind.KNOWN), run("RarelyPasses", fixed, KnownFlaky.read(folder, false), 1).values()
+                .stream().map(TestVerdict::outcome).toList());
+    }
+
+    @Test
     void aKnownTestWhoseOrderPassesIsFixedAndOthersStillFail() throws IOException {
         KnownFlaky growing = KnownFlaky.read(folder, true);
         growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
