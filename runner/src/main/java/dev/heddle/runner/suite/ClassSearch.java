@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the tests of one class in many orders, and counts their results.
@@ -121,7 +122,7 @@ final class ClassSearch {
         }
     }
 
-    /** Leaves out the tests beside which nothing runs, unless the other tests need them to pass. */
+    /** Leaves out the tests beside which nothing runs, unless the other tests or a fixture need them to pass. */
     private void findSequentialTests(Trial first) {
         Set<String> concurrent = first.progress().concurrentTests();
         known.stream().filter(test -> !covers(concurrent, test)).forEach(sequential::add);
@@ -130,7 +131,8 @@ final class ClassSearch {
             sequential.removeIf(test -> first.progress().isConcurrent());
         } else if (!sequential.isEmpty() && !isOver()) {
             Trial rest = executor.replay(fixed(selected(leftOut())), "");
-            if (concurrent.stream().anyMatch(test -> first.passed(test) && !rest.passed(test))) {
+            if (Stream.concat(concurrent.stream(), Stream.of(TestProgress.FIXTURE))
+                    .anyMatch(test -> first.passed(test) && !rest.passed(test))) {
                 sequential.clear();
             }
         }

@@ -117,6 +117,12 @@ class WholeBuildTest {
     }
 
     @Test
+    void aTestThatAFixtureNeedsIsNotLeftOut() {
+        assertEquals(List.of(Kind.PASSED, Kind.PASSED),
+                run("CountsItsTests", TIMED).values().stream().map(TestVerdict::outcome).toList());
+    }
+
+    @Test
     void workersThatShareAClassCountTheSameOrders() {
         TestVerdict alone = run("Mixed", TIMED).get(FLAKY);
         TestVerdict shared = run("Mixed", TIMED, KnownFlaky.NONE, 3).get(FLAKY);
