@@ -23,6 +23,10 @@ final class ClassRun {
     private final ClassVerdicts verdicts;
     private final PlainResults plain;
 
+    /** The same orders with fresh classes, which run only after a failure that does not repeat. */
+    private final ClassSearch repetition;
+    private final ClassVerdicts repeatedVerdicts;
+
     /** The reason why the class cannot be run, or null. */
     private volatile Throwable broken;
     /** The number of tests whose failures were settled when the class was last judged. */
@@ -35,6 +39,8 @@ final class ClassRun {
         this.stopped = stopped;
         search = new ClassSearch(selection, files.options(), stopped);
         verdicts = new ClassVerdicts(selection, files, stopped);
+        repetition = new ClassSearch(selection, files.options(), stopped);
+        repeatedVerdicts = new ClassVerdicts(selection, files, stopped);
         Map<TestSelection, Map<String, PlainRun.Result>> compared = new HashMap<>();
         plain = new PlainResults(
                 (tests, reason, limit) -> compared.computeIfAbsent(tests, any -> plainRuns.run(tests, reason, limit)));
@@ -79,11 +85,10 @@ final class ClassRun {
         if (!result.repeatable() && !stopped.getAsBoolean()) {
             // Another class may have caused the failure, through the static state of a library.
             executor.reload();
-            ClassSearch again = new ClassSearch(selection, files.options(), stopped);
-            for (int i = 0; i < search.outlook().orders(); i++) {
-                again.run(executor, i);
+            for (int i = repetition.outlook().orders(); i < search.outlook().orders(); i++) {
+                repetition.run(executor, i);
             }
-            result = new ClassVerdicts(selection, files, stopped).of(again, executor);
+            result = repeatedVerdicts.of(repetition, executor);
         }
         return stopped.getAsBoolean() ? result.verdicts() : plain.compared(result);
     }
