@@ -53,7 +53,7 @@ final class TestNg implements TestFramework {
         suite.run();
     }
 
-    /** The type of the parameter differs between versions. */
+    /** Adds a listener by reflection, because the parameter's type differs between versions. */
     private static void addListener(TestNG suite, Reporter listener) {
         try {
             Method add = Stream.of(TestNG.class.getMethods()).filter(method -> method.getName().equals("addListener"))
@@ -98,10 +98,10 @@ final class TestNg implements TestFramework {
         }
     }
 
-    /** Synchronized, because a class can ask for a pool of threads. */
+    /** The listener that reports results. It is synchronized, because a class can ask for a pool of threads. */
     private static final class Reporter extends TestListenerAdapter {
         /** True from version 7 on. */
-        private static final boolean NUMBERS_ROWS =
+        private static final boolean IS_VERSION_7 =
                 Stream.of(ITestNGMethod.class.getMethods()).anyMatch(method -> method.getName().equals("isDataDriven"));
 
         private final TestProgress progress;
@@ -117,7 +117,7 @@ final class TestNg implements TestFramework {
         private synchronized String name(ITestResult result) {
             return names.computeIfAbsent(result, unnamed -> {
                 String row = row(result);
-                boolean isUnnumberedRow = result.getParameters().length > 0 && !NUMBERS_ROWS;
+                boolean isUnnumberedRow = result.getParameters().length > 0 && !IS_VERSION_7;
                 return isUnnumberedRow || isRepeated(result) ? row + "[" + repetitions.merge(row, 1, Integer::sum) + "]"
                         : row;
             });
@@ -126,7 +126,7 @@ final class TestNg implements TestFramework {
         /** Returns the method's name, with the number of its data provider's row. Rows may start in any order. */
         private static String row(ITestResult result) {
             String method = result.getMethod().getMethodName();
-            return NUMBERS_ROWS && result.getMethod().isDataDriven() && result instanceof TestResult numbered
+            return IS_VERSION_7 && result.getMethod().isDataDriven() && result instanceof TestResult numbered
                     ? method + "[" + (numbered.getParameterIndex() + 1) + "]"
                     : method;
         }
@@ -161,7 +161,7 @@ final class TestNg implements TestFramework {
 
         @Override
         public synchronized void onTestSkipped(ITestResult result) {
-            if (result.wasRetried()) {
+            if (IS_VERSION_7 && result.wasRetried()) {
                 // Only the last attempt counts, so the next attempt gets the number of this one.
                 repetitions.computeIfPresent(row(result), (row, count) -> count - 1);
             } else {

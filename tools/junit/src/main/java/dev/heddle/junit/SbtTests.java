@@ -46,6 +46,10 @@ public final class SbtTests implements Framework {
         return new Fingerprint[] {
             new Subclass("org.scalatest.Suite", false, true), new Subclass("munit.Suite", false, true),
             new Subclass("org.specs2.specification.core.SpecificationStructure", false, false),
+            new Subclass("org.specs2.specification.core.SpecificationStructure", true, false),
+            new Annotated("org.junit.jupiter.api.RepeatedTest", false),
+            new Annotated("org.junit.jupiter.api.TestFactory", false),
+            new Annotated("org.junit.jupiter.params.ParameterizedTest", false),
             new Annotated("org.testng.annotations.Test", false), new Annotated("org.junit.Test", false),
             new Annotated("org.junit.jupiter.api.Test", false)};
     }
