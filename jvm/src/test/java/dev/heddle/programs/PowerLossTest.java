@@ -245,4 +245,15 @@ class PowerLossTest {
             socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 2);
         }, POWER_LOSS));
     }
+
+    /** The number of a file seeds the way in which it is torn. */
+    @Test
+    void theNumberOfARealFileDoesNotDependOnEarlierLookups() {
+        Program showNumber = () -> note(Files.getAttribute(Path.of("pom.xml"), "unix:ino"));
+
+        assertEquals(Simulation.story(showNumber), Simulation.story(() -> {
+            Files.size(Path.of("src"));
+            showNumber.run();
+        }));
+    }
 }

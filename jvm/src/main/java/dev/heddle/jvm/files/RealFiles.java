@@ -1,5 +1,6 @@
 package dev.heddle.jvm.files;
 
+import dev.heddle.harness.random.Mix64;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,8 +64,10 @@ final class RealFiles {
         inode.createdNanos = files.installedNanos;
         inode.modifiedNanos = files.installedNanos;
         inode.accessedNanos = files.installedNanos;
-        // The JDK looks at some files in the first execution only, which must not change the numbers of new files.
-        inode.number = files.nextRealNumber();
+        // The JDK looks at some files in the first execution only, which must not change the numbers of others.
+        inode.number = path == null
+                ? files.nextDeviceNumber()
+                : SimulatedFileSystem.shown(path.toString()).chars().asLongStream().reduce(0, Mix64::mix) >>> 1;
         return inode;
     }
 

@@ -60,7 +60,7 @@ public final class SimulatedFileSystem {
     private final List<MappedMemory> memories = new ArrayList<>();
     private final List<RegularFile> mappedFiles = new ArrayList<>();
     private long createdFiles;
-    private long realFiles;
+    private long deviceFiles;
 
     /**
      * @param seed decides the order of listings
@@ -86,8 +86,8 @@ public final class SimulatedFileSystem {
         return directory;
     }
 
-    long nextRealNumber() {
-        return Integer.MAX_VALUE - ++realFiles;
+    long nextDeviceNumber() {
+        return Integer.MAX_VALUE - ++deviceFiles;
     }
 
     // ---- looking ----
