@@ -231,6 +231,9 @@ class OwnJvmTest {
         assertEquals("false\ncleaned\nremoved true", story(() -> {
             ReferenceQueue<Object> queue = new ReferenceQueue<>();
             WeakReference<Object> weak = new WeakReference<>(new Object(), queue);
+            Cleaner.create().register(new Object(), () -> {
+                throw new IllegalStateException("the JDK ignores this");
+            });
             Cleaner.create().register(new Object(), () -> note("cleaned"));
             start("reaper", () -> note("removed " + (queue.remove() == weak)));
             Thread.sleep(1_000);

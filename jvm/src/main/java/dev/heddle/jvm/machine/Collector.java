@@ -53,7 +53,11 @@ final class Collector implements SimulatedProcess.Resource {
         waiting.signal();
         for (Watched one : all) {
             if (one.object == null && one.cleaner != null) {
-                one.cleaner.run();
+                try {
+                    one.cleaner.run();
+                } catch (RuntimeException | AssertionError ignored) {
+                    // The JDK's cleaner ignores them too.
+                }
             }
         }
     }
