@@ -40,7 +40,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class Probe {
     /** The system properties that describe this JVM or Heddle's goal, and not the tests. */
     private static final Pattern NOT_OF_TESTS = Pattern.compile(
-            "(sun\\.|heddle\\.|java\\.class\\.path|user\\.(timezone|language|country|region)|surefire\\.real\\.).*");
+            "(sun\\.|heddle\\.(?!allowNative)|java\\.class\\.path"
+                    + "|user\\.(timezone|language|country|region)|surefire\\.real\\.).*");
     private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib:jdwp|Xrunjdwp).*");
 
     private static final Map<Object, Object> INITIAL_PROPERTIES = new HashMap<>(System.getProperties());

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.lifecycle.LifecycleExecutor;
@@ -32,7 +33,7 @@ import org.codehaus.plexus.util.FileUtils;
 
 /** The base of the goals that run the project's existing tests. */
 abstract class ExistingTestsMojo extends HeddleMojo {
-    /** The exit codes of the command line that are no errors. */
+    /** The exit codes with which the command line reports results of tests. */
     private static final int PASSED = 0;
     private static final int USAGE = 2;
     private static final int FAILED = 10;
@@ -94,7 +95,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             getLog().info("the schedule belongs to another module");
         } else {
             List<TestRunner> runners = TestRunner.of(project(), runners());
-            for (int i = 0; i < runners.size() && (schedule == null || results.isEmpty()); i++) {
+            for (int i = firstRunner(runners.size()); i < runners.size() && (schedule == null || results.isEmpty()); i++) {
                 Path folder = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
                 run(runners.get(i), folder, runners.size() - i).ifPresent(results::add);
             }
@@ -108,6 +109,12 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             results.forEach(result -> failureOf(result).ifPresent(failure -> results().defer(project(), failure)));
         }
         end(false);
+    }
+
+    /** Returns the index of the execution in whose folder the schedule was saved, or else 0. */
+    private int firstRunner(int runners) {
+        return IntStream.range(0, schedule == null ? 0 : runners)
+                .filter(i -> schedule.contains("/" + goalName() + "-" + (i + 1) + "/")).findFirst().orElse(0);
     }
 
     /**
@@ -140,8 +147,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
             Path saved = folder.resolve("tests-" + (share == null ? "1/1" : share).replace("/", "-of-") + ".txt");
-            results().add(saved, exit != USAGE && (share != null || result.objects("tests").stream()
-                    .anyMatch(verdict -> !verdict.text("outcome").matches("rejected|skipped"))),
+            results().add(saved, share != null || exit != USAGE && result.objects("tests").stream()
+                    .anyMatch(verdict -> !verdict.text("outcome").matches("rejected|skipped")),
                     WallClock.nanos() - startNanos);
             return Optional.of(result);
         } finally {

@@ -73,6 +73,10 @@ abstract class HeddleMojo extends AbstractMojo {
     @Parameter(property = "heddle.hangAfter")
     private String hangAfter;
 
+    /** Parts of the names of native libraries that only compute, such as <code>snappy,lz4</code>. */
+    @Parameter(property = "heddle.allowNative")
+    private String allowNative;
+
     @Override
     public final void execute() throws MojoExecutionException, MojoFailureException {
         GivenProperties given = GivenProperties.of(session);
@@ -132,6 +136,9 @@ abstract class HeddleMojo extends AbstractMojo {
         flags.addAll(jvmArguments == null ? List.of() : jvmArguments);
         if (hangAfter != null) {
             flags.add("-Dheddle.hangAfter=" + hangAfter);
+        }
+        if (allowNative != null) {
+            flags.add("-Dheddle.allowNative=" + allowNative);
         }
         return new CommandLine(own, flags, host, getLog()::info);
     }

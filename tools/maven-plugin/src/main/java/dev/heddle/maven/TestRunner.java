@@ -85,10 +85,10 @@ record TestRunner(Plugin plugin, String goal, String id) {
             configure(execution, "argLine", (argLine(session, execution) + " \"" + agent + "\"").strip());
             plugins.executeMojo(session, execution);
         } catch (Exception e) {
-            throw new MojoExecutionException(name() + " could not list its tests, for which its JVM needs Java 17 or"
-                    + " newer: "
+            throw new MojoExecutionException(name() + " could not list its tests: "
                     + Objects.toString(e.getMessage(), "").lines().filter(line -> !line.startsWith("\tat "))
-                            .collect(Collectors.joining(System.lineSeparator())),
+                            .collect(Collectors.joining(System.lineSeparator()))
+                    + "; check that the tests run without Heddle, and on Java 17 or newer",
                     e);
         }
         return Files.exists(result) ? Optional.of(TestLaunch.read(result)) : Optional.empty();
