@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Charges a thread virtual time for the rounds of a loop, so that a loop which waits for the clock or for another
- * thread ends by itself. The charges are at most ten times what the operations take on a real machine.
+ * thread ends by itself. The charges are at most ten times what the operations take on a real machine, apart from
+ * the first pauses of {@link #giveWay}.
  */
 final class Spinning {
     /** The cost of an operation by which a loop may be looking for a change, and that of reading a clock. */

@@ -48,7 +48,7 @@ record Variable(Class<?> owner, String name, int access, char kind, Object const
         return (owner.isEnum() || owner.isSynthetic()) && (access & Opcodes.ACC_SYNTHETIC) != 0 && kind == '[';
     }
 
-    /** Writes a value into the real field, for classes that are generated at run time and so are not rewritten. */
+    /** Writes a value into the real field, for classes that are not rewritten. */
     void writeRealField(Object value) {
         Field field;
         try {

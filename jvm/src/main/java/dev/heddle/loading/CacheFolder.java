@@ -39,9 +39,7 @@ final class CacheFolder {
             return chosen.equals("off") ? null : Path.of(chosen).toAbsolutePath();
         }
         Path caches;
-        if (system.startsWith("Windows")) {
-            caches = Path.of(environment.getOrDefault("LOCALAPPDATA", home));
-        } else if (system.startsWith("Mac")) {
+        if (system.startsWith("Mac")) {
             caches = Path.of(home, "Library", "Caches");
         } else {
             String configured = environment.getOrDefault("XDG_CACHE_HOME", "");

@@ -26,7 +26,6 @@ class CacheFolderTest {
         assertEquals(Path.of("/caches/heddle"), find(Map.of("XDG_CACHE_HOME", "/caches"), "Linux"));
         assertEquals(Path.of("/home/me/.cache/heddle"), find(Map.of("XDG_CACHE_HOME", "relative"), "Linux"));
         assertEquals(Path.of("/home/me/Library/Caches/heddle"), find(Map.of(), "Mac OS X"));
-        assertEquals(Path.of("/local/heddle"), find(Map.of("LOCALAPPDATA", "/local"), "Windows 11"));
         assertNull(CacheFolder.find(Map.of(), "Linux", "?"));
     }
 

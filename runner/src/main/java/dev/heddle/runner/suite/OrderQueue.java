@@ -72,7 +72,7 @@ final class OrderQueue {
         }
         Work work = choose();
         while (work == null && !entries.isEmpty()) {
-            // The time may run out, or the run be stopped, while no other worker is left to tell.
+            // Poll, because no worker signals that the time has run out or that the run was stopped.
             wait(POLL_MILLIS);
             work = choose();
         }

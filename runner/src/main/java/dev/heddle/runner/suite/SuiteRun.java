@@ -38,7 +38,7 @@ public final class SuiteRun {
 
     /** The receiver of verdicts. It is called on the thread that runs the suite. */
     public interface Verdicts {
-        /** Receives a verdict once, as soon as it is known. With a time limit, its counts may still grow. */
+        /** Receives a verdict once. With a time limit, a failure comes at once, and its counts may still grow. */
         default void known(TestVerdict verdict) {}
 
         /** Receives the final verdicts of a class. Without a time limit, the classes come in their order. */

@@ -20,7 +20,7 @@ public final class ClassPathOption {
     @Option(
             names = "--classpath",
             paramLabel = "JARS",
-            description = "Jars and folders of your scenario and its libraries, separated by ':' (on Windows ';');"
+            description = "Jars and folders of your scenario and its libraries, separated by ':';"
                     + " repeatable. DIR/* stands for all jars in DIR. TARGET is then a class name.")
     private List<String> given = new ArrayList<>();
 
