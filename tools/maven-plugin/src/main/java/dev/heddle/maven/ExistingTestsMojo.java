@@ -95,7 +95,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             getLog().info("the schedule belongs to another module");
         } else {
             List<TestRunner> runners = TestRunner.of(project(), runners());
-            for (int i = firstRunner(runners.size()); i < runners.size() && (schedule == null || results.isEmpty()); i++) {
+            int first = firstRunner(runners.size());
+            for (int i = first; i < runners.size() && (schedule == null || results.isEmpty()); i++) {
                 Path folder = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
                 run(runners.get(i), folder, runners.size() - i).ifPresent(results::add);
             }
