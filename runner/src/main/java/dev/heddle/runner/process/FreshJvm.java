@@ -2,6 +2,7 @@ package dev.heddle.runner.process;
 
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
 /** Runs this program in child JVMs with the same binary, flags and class path. */
@@ -120,11 +123,18 @@ public class FreshJvm {
     }
 
     /**
-     * Returns true if this JVM was started with {@code -jar}, and the child runs the same jar. The child must then
-     * start in the same way, because the start decides the identity hashes of some classes of the JDK.
+     * Returns true if this JVM was started with {@code -jar}, and the child runs the main class of that jar. The child
+     * must then start in the same way, because the start decides the identity hashes of some classes of the JDK.
      */
     private boolean startsLikeThisJvm() {
-        return classPath.equals(CLASS_PATH) && JAVA_COMMAND.startsWith(classPath);
+        if (!classPath.equals(CLASS_PATH) || !(JAVA_COMMAND + " ").startsWith(classPath + " ")) {
+            return false;
+        }
+        try (JarFile jar = new JarFile(classPath)) {
+            return mainClass.equals(jar.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + classPath, e);
+        }
     }
 
     private static int exit(Process process) throws IOException {
