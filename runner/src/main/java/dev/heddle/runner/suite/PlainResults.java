@@ -50,7 +50,7 @@ final class PlainResults {
                 selection -> runs.run(selection, COMPARISON, limit), (verdict, results) -> {
                     PlainRun.Result plain = worst(results, verdict.test());
                     if (plain == null || plain.status() == Status.SKIPPED) {
-                        return noting(verdict, "It could not be compared with the plain runtime.");
+                        return notingWhy(verdict, "It could not be compared with the plain runtime.", results);
                     } else if (plain.timedOut()) {
                         return noting(verdict,
                                 "It does not end within " + limit.toSeconds() + " s on the plain runtime either.");
@@ -77,7 +77,8 @@ final class PlainResults {
         boolean ends = verdicts.get(0).outcome() == Kind.FAILED && verdicts.stream()
                 .filter(verdict -> !isFixture(verdict) && !isRejected(verdict)).limit(1)
                 .map(first -> runs.run(new TestSelection(first.className(), List.of(first.test())), COMPARISON, limit))
-                .anyMatch(results -> !results.isEmpty() && !results.containsKey(TestProgress.FIXTURE));
+                .anyMatch(results -> !results.isEmpty() && !results.containsKey(TestProgress.FIXTURE)
+                        && !results.containsKey(PlainRun.NOT_RUN));
         return verdicts.stream()
                 .map(verdict -> ends && (verdict.followsFixture() || isFixture(verdict)) ? rejected(verdict) : verdict)
                 .toList();
@@ -90,8 +91,14 @@ final class PlainResults {
     }
 
     private static TestVerdict noting(TestVerdict verdict, String line) {
+        return notingWhy(verdict, line, Map.of());
+    }
+
+    /** Adds a line to the details, followed by the reason if the plain run has not taken place. */
+    private static TestVerdict notingWhy(TestVerdict verdict, String line, Map<String, PlainRun.Result> results) {
+        List<String> why = results.containsKey(PlainRun.NOT_RUN) ? results.get(PlainRun.NOT_RUN).failure() : List.of();
         return verdict.with(verdict.outcome(), verdict.message(),
-                Stream.concat(verdict.details().stream(), Stream.of(line)).toList());
+                Stream.of(verdict.details(), List.of(line), why).flatMap(List::stream).toList());
     }
 
     /**
@@ -121,6 +128,9 @@ final class PlainResults {
 
     private static TestVerdict counted(TestVerdict rejected, Map<String, PlainRun.Result> results) {
         PlainRun.Result plain = worst(results, rejected.test());
+        if (plain == null && results.containsKey(PlainRun.NOT_RUN)) {
+            return notingWhy(rejected, "It could not be run on the plain runtime.", results);
+        }
         Kind outcome = plain == null || plain.status() == Status.FAILED ? Kind.FAILED
                 : plain.status() == Status.PASSED ? Kind.PASSED : Kind.SKIPPED;
         return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
@@ -147,7 +157,7 @@ final class PlainResults {
      * the first invocations of a method that it has rejected.
      */
     private static PlainRun.Result worst(Map<String, PlainRun.Result> results, String test) {
-        return results.keySet().stream()
+        return results.keySet().stream().filter(name -> !name.equals(PlainRun.NOT_RUN))
                 .filter(name -> name.equals(TestProgress.FIXTURE) || test.equals(TestProgress.FIXTURE)
                         || TestSelection.method(name).equals(TestSelection.method(test)))
                 .map(results::get).max(Comparator.comparing(PlainRun.Result::status)).orElse(null);

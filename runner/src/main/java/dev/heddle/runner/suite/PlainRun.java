@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.suite.TestSelection;
@@ -38,11 +39,17 @@ final class PlainRun {
     /** The file of the system properties, which a build tool may have set without flags. */
     private static final String PROPERTIES = "properties";
 
-    /** The file that has the status of each test, followed by the lines of its failure. */
+    /**
+     * The file that has the status of each test, followed by the lines of its failure. The child creates the file just
+     * before the tests begin.
+     */
     private static final String RESULTS = "results";
 
     /** The name of a result that exists if a thread still computes long after the last test. */
     static final String BUSY = "(busy)";
+
+    /** The name of a result that exists if the tests have not begun, or were stopped. Its lines are the reason. */
+    static final String NOT_RUN = "(not run)";
 
     private static final int BUSY_POLLS = 100;
 
@@ -56,6 +63,7 @@ final class PlainRun {
 
     private final TestClasses classes;
     private final Consumer<String> notes;
+    private volatile boolean killed;
 
     // A build tool such as sbt has Heddle in a class loader, not on the class path of its JVM.
     private final FreshJvm jvm = new FreshJvm(PlainRun.class.getName(), joined(TestClassPath.of(PlainRun.class)));
@@ -111,29 +119,42 @@ final class PlainRun {
             Path folder = jvm.folders().create("heddle-plain-");
             try {
                 write(folder.resolve(PROPERTIES), System.getProperties());
-                write(folder.resolve(RESULTS), new Properties());
-                FreshJvm.Result ended = jvm.run(List.of(classes.assertions() ? "-ea" : "-da"), Stream.concat(
+                return runChild(folder.resolve(RESULTS), Stream.concat(
                         Stream.of(joined(classes.path()), "" + folder, "" + limit, selection.className()),
                         selection.tests().stream()).toList());
-                Map<String, Result> results = results(read(folder.resolve(RESULTS)));
-                return results.isEmpty() && ended.exit() != 0
-                        ? failed("the plain JVM ended with the exit code " + ended.exit(), ended.err())
-                        : results;
             } finally {
                 jvm.folders().delete(folder);
             }
         } catch (IOException e) {
-            return failed("the plain JVM failed: " + e.getMessage(), "");
+            return withoutResults(false, "the plain JVM cannot be started: " + e.getMessage(), "");
         }
     }
 
-    private static Map<String, Result> failed(String what, String output) {
+    private Map<String, Result> runChild(Path file, List<String> arguments) {
+        try {
+            FreshJvm.Result ended = jvm.run(List.of(classes.assertions() ? "-ea" : "-da"), arguments);
+            boolean begun = Files.exists(file);
+            Map<String, Result> results = begun ? results(read(file)) : Map.of();
+            return !begun || results.isEmpty() && ended.exit() != 0
+                    ? withoutResults(begun, "the plain JVM ended with the exit code " + ended.exit(),
+                            begun ? ended.err() : ended.text())
+                    : results;
+        } catch (IOException e) {
+            return withoutResults(Files.exists(file), "the plain JVM failed: " + e.getMessage(), "");
+        }
+    }
+
+    /** Describes a JVM that has left no results. The tests are to blame only if they have begun. */
+    private Map<String, Result> withoutResults(boolean begun, String what, String output) {
         List<String> lines = Stream.concat(Stream.of(what), output.lines().limit(SHOWN_OUTPUT_LINES)).toList();
-        return new TreeMap<>(Map.of(TestProgress.FIXTURE, new Result(TestResult.Status.FAILED, lines)));
+        return new TreeMap<>(begun && !killed
+                ? Map.of(TestProgress.FIXTURE, new Result(TestResult.Status.FAILED, lines))
+                : Map.of(NOT_RUN, new Result(TestResult.Status.SKIPPED, lines)));
     }
 
     /** Kills the JVMs of all runs. Any thread may call this method. */
     void kill() {
+        killed = true;
         jvm.abandonAll();
     }
 
@@ -170,15 +191,18 @@ final class PlainRun {
     }
 
     /** @param arguments the class path, the folder of the files, the time limit, a class, and its selected tests */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException, ClassNotFoundException {
         read(Path.of(arguments[1], PROPERTIES)).forEach(System.getProperties()::putIfAbsent);
         Duration limit = Duration.parse(arguments[2]);
         TestSelection selection = new TestSelection(arguments[3], Stream.of(arguments).skip(4).toList());
         ClassLoader loader = new PlainClassLoader(TargetClassPath.parseClassPath(arguments[0]));
+        Thread.currentThread().setContextClassLoader(loader);
+        Class<?> type = loader.loadClass(selection.className());
+        TestFramework frameworks = TestLoader.frameworks(loader);
         TestProgress progress = new TestProgress(() -> 0);
-        Thread tests = new Thread(() -> runTests(selection, loader, progress), "main");
-        tests.setContextClassLoader(loader);
+        Thread tests = new Thread(() -> runTests(() -> frameworks.run(type, selection, progress), progress), "main");
         Path results = Path.of(arguments[1], RESULTS);
+        save(progress, results);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             if (tests.isAlive()) {
                 giveUp(tests, "the test has ended its JVM", progress);
@@ -213,9 +237,9 @@ final class PlainRun {
                 : "");
     }
 
-    private static void runTests(TestSelection selection, ClassLoader loader, TestProgress progress) {
+    private static void runTests(Runnable tests, TestProgress progress) {
         try {
-            TestLoader.frameworks(loader).run(loader.loadClass(selection.className()), selection, progress);
+            tests.run();
         } catch (Throwable thrown) {
             progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, thrown);
         }

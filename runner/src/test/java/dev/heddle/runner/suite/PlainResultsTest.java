@@ -7,6 +7,7 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.TestVerdict.Kind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,5 +133,23 @@ class PlainResultsTest {
 
         assertEquals(List.of("(fixture) rejected", "a failed"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
+    }
+
+    @Test
+    void aRunThatHasNotTakenPlaceIsNoFailure() {
+        Map<String, PlainRun.Result> results = new PlainRun(new TestClasses(List.of(), true), note -> {})
+                .run(TestSelection.parse("C#a"), "", Duration.ofMinutes(1));
+        PlainResults plain = new PlainResults((selection, reason, limit) -> results);
+
+        String details = plain.compared(
+                new ClassVerdicts.Result(List.of(verdict("a", Kind.FAILED)), Set.of("a"), Set.of(), true))
+                .get(0).details().toString();
+        assertTrue(details.contains("could not be compared") && details.contains("ClassNotFoundException"), details);
+        assertEquals(List.of("a rejected"),
+                outcomes(plain.withRejectedTestsRun(List.of(verdict("a", Kind.REJECTED)), ALL)));
+
+        List<TestVerdict> slow = List.of(verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.SKIPPED));
+        assertEquals(slow,
+                plain.compared(new ClassVerdicts.Result(slow, Set.of(), Set.of(TestProgress.FIXTURE), true)));
     }
 }

@@ -119,7 +119,9 @@ public final class SbtTests implements Framework {
             Stream.of(loggers).forEach(logger -> logger.info(taskDef.fullyQualifiedName() + ", in Heddle:"));
             run.classes.incrementAndGet();
             for (TestVerdict verdict : verdicts()) {
-                run.checked.addAndGet(verdict.outcome() == TestVerdict.Kind.SKIPPED ? 0 : 1);
+                if (verdict.outcome() != TestVerdict.Kind.SKIPPED && verdict.outcome() != TestVerdict.Kind.REJECTED) {
+                    run.checked.incrementAndGet();
+                }
                 for (Logger logger : loggers) {
                     verdict.lines().forEach(verdict.isFailure() ? logger::error : logger::info);
                 }
