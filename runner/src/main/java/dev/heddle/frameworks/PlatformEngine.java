@@ -5,9 +5,11 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -39,10 +41,13 @@ final class PlatformEngine implements TestFramework {
     /** The segment of an id that has the number of an invocation or of a dynamic test. */
     private static final Pattern INVOCATION = Pattern.compile("#\\d+");
 
+    /** The type of the segment that has the index of an iteration in Spock, from 0. */
+    private static final String ITERATION = "iteration";
+
     private final TestEngine engine;
     private final PlatformRequests requests;
 
-    private PlatformEngine(TestEngine engine, PlatformRequests requests) {
+    PlatformEngine(TestEngine engine, PlatformRequests requests) {
         this.engine = engine;
         this.requests = requests;
     }
@@ -104,13 +109,21 @@ final class PlatformEngine implements TestFramework {
     /**
      * The names of the tests of a class.
      *
+     * @param declared the names of the methods, by the last segments of their ids. Builds select tests by these names,
+     *     whereas an id may have a generated name, such as {@code $spock_feature_0_0}.
      * @param overloaded the names that several methods have. Their parameters are added, as in {@code adds[int]}.
      */
-    private record Names(Set<String> overloaded) {
+    private record Names(Map<UniqueId.Segment, String> declared, Set<String> overloaded) {
         static Names in(TestDescriptor root) {
+            Map<UniqueId.Segment, String> declared = new HashMap<>();
+            for (TestDescriptor method : methods(root).toList()) {
+                if (method.getSource().orElse(null) instanceof MethodSource source) {
+                    declared.put(method.getUniqueId().getLastSegment(), source.getMethodName());
+                }
+            }
             Set<String> seen = new HashSet<>();
-            return new Names(methods(root).map(new Names(Set.of())::of).filter(name -> !seen.add(name))
-                    .collect(Collectors.toSet()));
+            return new Names(declared, methods(root).map(new Names(declared, Set.of())::of)
+                    .filter(name -> !seen.add(name)).collect(Collectors.toSet()));
         }
 
         String of(TestDescriptor test) {
@@ -121,10 +134,15 @@ final class PlatformEngine implements TestFramework {
                 String value = segment.getValue();
                 // The name of a method in Kotlin may have parentheses too, so only the last pair has the parameters.
                 int open = value.endsWith(")") ? value.lastIndexOf('(') : -1;
-                String own = open < 0 ? value : value.substring(0, open);
-                String parameters = open < 0 ? "" : value.substring(open + 1, value.length() - 1);
-                name += INVOCATION.matcher(value).matches() ? "[" + value.substring(1) + "]"
-                        : (name.isEmpty() ? "" : ".") + own;
+                String own = declared.getOrDefault(segment, open < 0 ? value : value.substring(0, open));
+                String parameters = open < 0 ? value : value.substring(open + 1, value.length() - 1);
+                if (INVOCATION.matcher(value).matches()) {
+                    name += "[" + value.substring(1) + "]";
+                } else if (segment.getType().equals(ITERATION) && value.matches("\\d+")) {
+                    name += "[" + (Integer.parseInt(value) + 1) + "]";
+                } else {
+                    name += (name.isEmpty() ? "" : ".") + own;
+                }
                 name += overloaded.contains(name) ? "[" + parameters + "]" : "";
             }
             return name;
