@@ -19,7 +19,10 @@ public enum BuildTool {
     }
 
     public static BuildTool present() {
-        if (Files.exists(Path.of("pom.xml"))) {
+        // A project of Gradle need not have a build file of its own, and may have a POM too.
+        if (System.getProperty("org.gradle.test.worker") != null) {
+            return GRADLE;
+        } else if (Files.exists(Path.of("pom.xml"))) {
             return MAVEN;
         } else if (Files.exists(Path.of("build.gradle")) || Files.exists(Path.of("build.gradle.kts"))) {
             return GRADLE;

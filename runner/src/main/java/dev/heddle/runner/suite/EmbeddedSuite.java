@@ -1,9 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.Durations;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.RunControl;
@@ -16,19 +14,17 @@ import dev.heddle.runner.check.Verdict;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
@@ -89,38 +85,59 @@ public final class EmbeddedSuite {
         return simulate(Map.of(type, tests), executions, new Settings(settings), new SuiteRun.Verdicts() {});
     }
 
+    /** Returns true if a class belongs to another part of the run, or if only one schedule is to be replayed. */
+    public static boolean leavesOutTests(Class<?> type, UnaryOperator<String> properties) {
+        Settings settings = new Settings(properties);
+        return settings.get("schedule").isPresent() || !settings.isInShare(type);
+    }
+
     /**
-     * Begins to judge all classes of a build in the background, so that they share the workers and the time.
+     * Begins to judge all classes of a build in the background, so that they share the workers and the time. The
+     * summary is written before the last result is complete.
      *
      * @param classes the names of the selected tests by their classes, in order; no names stand for all tests
      * @return the future result of {@link #judge} for each class; empty for a class of another part of the run
      */
     public static Map<Class<?>, CompletableFuture<List<TestVerdict>>> judgeAll(
             Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
-        Map<String, CompletableFuture<List<TestVerdict>>> simulated = new HashMap<>();
         Map<Class<?>, CompletableFuture<List<TestVerdict>>> results = new LinkedHashMap<>();
-        classes.forEach((type, tests) -> results.put(type, simulated
-                .computeIfAbsent(type.getName(), name -> new CompletableFuture<>())
-                .thenApply(verdicts -> withRejectedTestsRun(type, tests, verdicts))));
-        Thread suite = new Thread(() -> {
+        classes.keySet().forEach(type -> results.put(type, new CompletableFuture<>()));
+        new Thread(() -> {
             try {
-                simulate(classes, OrderPlan.EXECUTIONS, new Settings(settings), new SuiteRun.Verdicts() {
-                    @Override
-                    public void ofClass(String className, List<TestVerdict> verdicts) {
-                        // The build must not end with the last class, because the known flaky tests are written later.
-                        if (simulated.values().stream().filter(future -> !future.isDone()).count() > 1) {
-                            simulated.get(className).complete(verdicts);
-                        }
-                    }
-                }).stream().collect(Collectors.groupingBy(TestVerdict::className))
-                        .forEach((name, verdicts) -> simulated.get(name).complete(verdicts));
-                simulated.values().forEach(future -> future.complete(List.of()));
+                judgeAndSave(classes, new Settings(settings), (type, verdicts) -> results.get(type).complete(verdicts));
             } catch (RuntimeException | Error e) {
-                simulated.values().forEach(future -> future.completeExceptionally(e));
+                results.values().forEach(future -> future.completeExceptionally(e));
             }
-        }, "heddle-suite");
-        suite.start();
+        }, "heddle-suite").start();
         return results;
+    }
+
+    /** @param receiver gets the verdicts of each class at least once */
+    private static void judgeAndSave(
+            Map<Class<?>, List<String>> classes, Settings settings, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
+        Map<String, Class<?>> own = new TreeMap<>();
+        classes.keySet().stream().filter(settings::isInShare).forEach(type -> own.put(type.getName(), type));
+        boolean saves = !classes.isEmpty() && settings.get("schedule").isEmpty();
+        BuildFolder folder = BuildFolder.present();
+        if (saves) {
+            folder.begin(settings.share(), own.keySet());
+        }
+        Map<String, List<TestVerdict>> judged = new TreeMap<>();
+        simulate(classes, OrderPlan.EXECUTIONS, settings, new SuiteRun.Verdicts() {
+            @Override
+            public void ofClass(String className, List<TestVerdict> verdicts) {
+                Class<?> type = own.get(className);
+                judged.put(className, withRejectedTestsRun(type, classes.get(type), verdicts));
+                // The build must not end with the last class, because the files are written later.
+                if (judged.size() < classes.size()) {
+                    receiver.accept(type, judged.get(className));
+                }
+            }
+        });
+        if (saves) {
+            folder.save(settings.share(), judged).ifPresent(TestLog::print);
+        }
+        classes.keySet().forEach(type -> receiver.accept(type, judged.getOrDefault(type.getName(), List.of())));
     }
 
     private static List<TestVerdict> simulate(
@@ -130,17 +147,14 @@ public final class EmbeddedSuite {
         }
         Class<?> first = classes.keySet().iterator().next();
         SuiteOptions options = options(first, executions, settings);
-        Share share = settings.get("share").map(Share::parse).orElse(Share.WHOLE);
-        // This JVM may see only some classes of the build, so the part of a class must not depend on the others.
-        List<TestSelection> selected = classes.keySet().stream()
-                .filter(type -> !share.select(List.of(type.getName())).isEmpty())
+        List<TestSelection> selected = classes.keySet().stream().filter(settings::isInShare)
                 .map(type -> new TestSelection(type.getName(), classes.get(type))).toList();
         Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
         try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {
             List<TestVerdict> verdicts = new SuiteRun(options, log, RunControl.NONE, idle)
                     .run(selected, settings.positive("jobs", Runtime.getRuntime().availableProcessors()), receiver);
             if (options.known().growing()) {
-                log.note(options.known().update(verdicts));
+                log.note(BuildFolder.present().update(options.known(), verdicts));
             }
             return verdicts;
         }
@@ -177,7 +191,7 @@ public final class EmbeddedSuite {
         BuildTool tool = BuildTool.present();
         return new SuiteOptions(TestClasses.of(type), plan,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
-                tool.output().resolve("heddle").resolve("test"),
+                BuildFolder.present().path(),
                 file -> tool.replay(file.getParent().getFileName().toString(), "*", file));
     }
 
@@ -186,6 +200,15 @@ public final class EmbeddedSuite {
         /** @param name the name of a property without {@code heddle.} */
         Optional<String> get(String name) {
             return PropertyNames.setting("heddle." + name, properties, System.getenv());
+        }
+
+        Share share() {
+            return get("share").map(Share::parse).orElse(Share.WHOLE);
+        }
+
+        boolean isInShare(Class<?> type) {
+            // This JVM may see only some classes of the build, so the part of a class must not depend on the others.
+            return !share().select(List.of(type.getName())).isEmpty();
         }
 
         int positive(String name, int usual) {

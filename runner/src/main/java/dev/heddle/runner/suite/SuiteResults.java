@@ -86,7 +86,7 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
                 .sorted(Comparator.comparing(TestVerdict::className)).toList();
     }
 
-    private static SuiteResults read(Path file) {
+    static SuiteResults read(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
             return new SuiteResults(Share.parse(lines.get(0)),

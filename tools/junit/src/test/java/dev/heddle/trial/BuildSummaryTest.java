@@ -1,0 +1,56 @@
+package dev.heddle.trial;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.Share;
+import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.suite.SuiteResults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The files that Gradle and sbt leave, even if each class runs in a JVM of its own. */
+class BuildSummaryTest {
+    private static final Path OUT = Path.of("target", "heddle", "test");
+
+    static class One {
+        @Test
+        void first() {}
+    }
+
+    static class Two {
+        @Test
+        void second() {}
+    }
+
+    private static void run(String share, Class<?>... classes) {
+        for (Class<?> type : classes) {
+            EmbeddedSuite.judgeAll(Map.of(type, List.of()),
+                    Map.of("heddle.executions", "1", "heddle.share", share)::get).get(type).join();
+        }
+    }
+
+    @Test
+    void theSummaryHasTheLatestRunOfEachClass() throws IOException {
+        Files.deleteIfExists(SuiteResults.file(OUT, Share.WHOLE));
+        run("1/1", One.class, Two.class, One.class);
+
+        String summary = "2 tests, in the fixed order: 2 passed";
+        assertEquals("### Heddle: " + summary + "\n", Files.readString(OUT.resolve("summary.md")));
+        assertTrue(Files.readString(OUT.resolve("index.html")).contains(summary));
+    }
+
+    @Test
+    void thePartsCanBeMergedEvenIfOneIsEmpty() {
+        run("1/2", One.class);
+        run("2/2", One.class);
+
+        List<Path> parts = List.of(SuiteResults.file(OUT, new Share(1, 2)), SuiteResults.file(OUT, new Share(2, 2)));
+        assertEquals(List.of("first PASSED"), SuiteResults.merge(parts, true).stream()
+                .map(verdict -> verdict.test() + " " + verdict.outcome()).toList());
+    }
+}
