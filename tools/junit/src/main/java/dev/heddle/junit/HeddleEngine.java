@@ -1,14 +1,11 @@
 package dev.heddle.junit;
 
+import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.platform.engine.EngineDiscoveryRequest;
@@ -93,10 +88,12 @@ public final class HeddleEngine implements TestEngine {
                     root.addChild(new OfClass(id.append("class", type.getName()), type, tests));
                 }
             });
-            ServiceLoader.load(TestEngine.class).stream().map(ServiceLoader.Provider::get)
-                    .filter(engine -> !engine.getId().equals(ID))
-                    .flatMap(engine -> methods(engine.discover(request, UniqueId.forEngine(engine.getId()))))
-                    .forEach(method -> root.getChildren().forEach(type -> ((OfClass) type).addIfOwn(method)));
+            List<TestDescriptor> methods =
+                    ServiceLoader.load(TestEngine.class).stream().map(ServiceLoader.Provider::get)
+                            .filter(engine -> !engine.getId().equals(ID))
+                            .flatMap(engine -> methods(engine.discover(request, UniqueId.forEngine(engine.getId()))))
+                            .toList();
+            root.getChildren().forEach(type -> ((OfClass) type).addOwn(methods));
         }
         return root;
     }
@@ -116,23 +113,37 @@ public final class HeddleEngine implements TestEngine {
         List<OfClass> classes = root.getChildren().stream().map(OfClass.class::cast).toList();
         classes.forEach(type -> type.selectedTests().ifPresent(tests -> selected.put(type.type, tests)));
         Map<Class<?>, CompletableFuture<List<TestVerdict>>> results =
-                EmbeddedSuite.judgeAll(selected, name -> request.getConfigurationParameters().get(name).orElse(null));
+                EmbeddedSuite.judgeAll(selected, settings(request));
         classes.forEach(type -> report(
-                type, results.getOrDefault(type.type, CompletableFuture.completedFuture(List.of())), listener));
+                type, results.getOrDefault(type.type, CompletableFuture.completedFuture(List.of())), request));
         listener.executionFinished(root, TestExecutionResult.successful());
     }
 
-    private static void report(
-            TestDescriptor type, CompletableFuture<List<TestVerdict>> verdicts, EngineExecutionListener listener) {
+    private static UnaryOperator<String> settings(ExecutionRequest request) {
+        return name -> request.getConfigurationParameters().get(name).orElse(null);
+    }
+
+    private static void report(OfClass type, CompletableFuture<List<TestVerdict>> verdicts, ExecutionRequest request) {
+        EngineExecutionListener listener = request.getEngineExecutionListener();
         listener.executionStarted(type);
         try {
             List<TestVerdict> left = new ArrayList<>(verdicts.join());
+            boolean excused = left.stream().anyMatch(verdict -> verdict.test().equals(TestProgress.FIXTURE))
+                    || EmbeddedSuite.leavesOutTests(type.type, settings(request));
+            List<String> required = excused ? List.of() : type.selectedTests().orElse(List.of());
             for (TestDescriptor method : List.copyOf(type.getChildren())) {
                 List<TestVerdict> own = left.stream()
-                        .filter(verdict -> TestSelection.method(verdict.test()).equals(method.getDisplayName()))
-                        .toList();
+                        .filter(verdict -> TestSelection.isOf(verdict.test(), method.getDisplayName())).toList();
                 left.removeAll(own);
-                reportMethod(method, own, listener);
+                if (!own.isEmpty()) {
+                    reportMethod(method, own, listener);
+                } else if (required.contains(method.getDisplayName())) {
+                    listener.executionStarted(method);
+                    listener.executionFinished(method, TestExecutionResult.failed(new IllegalStateException(
+                            "Heddle has found no test '" + method.getDisplayName() + "'; select its whole class")));
+                } else {
+                    listener.executionSkipped(method, "it has no result in Heddle");
+                }
             }
             left.forEach(verdict -> reportNew(type, verdict, listener));
             listener.executionFinished(type, TestExecutionResult.successful());
@@ -141,25 +152,25 @@ public final class HeddleEngine implements TestEngine {
         }
     }
 
+    /** Reports a method with its invocations. In Spock, a method with invocations also has a result of its own. */
     private static void reportMethod(
             TestDescriptor method, List<TestVerdict> verdicts, EngineExecutionListener listener) {
-        if (verdicts.isEmpty()) {
-            listener.executionSkipped(method, "it has no result in Heddle");
-            return;
-        }
         listener.executionStarted(method);
-        if (method.isTest()) {
-            listener.executionFinished(
-                    method, result(Collections.min(verdicts, Comparator.comparing(TestVerdict::outcome))));
-        } else {
-            verdicts.forEach(verdict -> reportNew(method, verdict, listener));
-            listener.executionFinished(method, TestExecutionResult.successful());
+        List<TestVerdict> own = new ArrayList<>();
+        for (TestVerdict verdict : verdicts) {
+            if (!method.isContainer() || method.isTest() && verdict.test().equals(method.getDisplayName())) {
+                own.add(verdict);
+            } else {
+                reportNew(method, verdict, listener);
+            }
         }
+        listener.executionFinished(method, own.stream().min(Comparator.comparing(TestVerdict::outcome))
+                .map(HeddleEngine::result).orElse(TestExecutionResult.successful()));
     }
 
     private static void reportNew(TestDescriptor parent, TestVerdict verdict, EngineExecutionListener listener) {
         TestDescriptor test = new OfTest(parent.getUniqueId(), verdict.test(),
-                MethodSource.from(verdict.className(), verdict.test()), null);
+                MethodSource.from(verdict.className(), verdict.test()), List.of());
         parent.addChild(test);
         listener.dynamicTestRegistered(test);
         listener.executionStarted(test);
@@ -169,7 +180,8 @@ public final class HeddleEngine implements TestEngine {
     private static TestExecutionResult result(TestVerdict verdict) {
         return switch (verdict.outcome()) {
             case FAILED, FLAKY -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
-            case REJECTED, KNOWN, SKIPPED ->
+            case REJECTED -> TestExecutionResult.aborted(new TestAbortedException(String.join("\n", verdict.lines())));
+            case KNOWN, SKIPPED ->
                 TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
             case PASSED, FIXED -> TestExecutionResult.successful();
         };
@@ -182,7 +194,8 @@ public final class HeddleEngine implements TestEngine {
     private static final class OfClass extends AbstractTestDescriptor {
         private final Class<?> type;
         private final List<String> tests;
-        private final Set<String> listed = new HashSet<>();
+        /** The descriptors of the other engines, by the names of their methods. */
+        private final Map<String, List<TestDescriptor>> listed = new LinkedHashMap<>();
 
         OfClass(UniqueId id, Class<?> type, List<String> tests) {
             super(id, type.getSimpleName(), ClassSource.from(type));
@@ -190,16 +203,26 @@ public final class HeddleEngine implements TestEngine {
             this.tests = tests;
         }
 
-        /** Lists a method that another engine has discovered, if it belongs to this class or a nested class. */
-        void addIfOwn(TestDescriptor method) {
-            MethodSource source = (MethodSource) method.getSource().orElseThrow();
-            String owner = source.getClassName() + "$";
-            if (owner.startsWith(type.getName() + "$")) {
-                String name = owner.substring(type.getName().length() + 1).replace('$', '.') + source.getMethodName();
-                if (listed.add(name)) {
-                    addChild(new OfTest(getUniqueId(), name, source, method));
+        /** Lists the methods that other engines have discovered, if they run as a part of this class. */
+        void addOwn(List<TestDescriptor> methods) {
+            String prefix = type.getName() + "$";
+            for (TestDescriptor method : methods) {
+                String owner = source(method).getClassName() + "$";
+                if (owner.equals(prefix) || owner.startsWith(prefix) && encloses(method)) {
+                    String name = owner.substring(prefix.length()).replace('$', '.') + source(method).getMethodName();
+                    listed.computeIfAbsent(name, any -> new ArrayList<>()).add(method);
                 }
             }
+            listed.forEach((name, all) -> addChild(new OfTest(getUniqueId(), name, source(all.get(0)), all)));
+        }
+
+        private static MethodSource source(TestDescriptor method) {
+            return (MethodSource) method.getSource().orElseThrow();
+        }
+
+        /** Returns false for a test of a static nested class that runs by itself. */
+        private boolean encloses(TestDescriptor test) {
+            return test.getSource().equals(getSource()) || test.getParent().filter(this::encloses).isPresent();
         }
 
         /** Returns the names that the build's filters have left, none for all tests, or empty if no test is left. */
@@ -224,11 +247,13 @@ public final class HeddleEngine implements TestEngine {
         private final Type type;
         private final Set<TestTag> tags;
 
-        /** @param original the descriptor of another engine for the same method, or null */
-        OfTest(UniqueId parent, String name, MethodSource source, TestDescriptor original) {
+        /** @param originals the descriptors of other engines for this name: one for each overload or row of JUnit 4 */
+        OfTest(UniqueId parent, String name, MethodSource source, List<TestDescriptor> originals) {
             super(parent.append("test", name), name, source);
-            type = original == null || original.isTest() ? Type.TEST : Type.CONTAINER;
-            tags = original == null ? Set.of() : original.getTags();
+            boolean hasRows = originals.size() > 1 || originals.stream()
+                    .anyMatch(original -> original.getLegacyReportingName().startsWith(source.getMethodName() + "["));
+            type = originals.isEmpty() ? Type.TEST : hasRows ? Type.CONTAINER : originals.get(0).getType();
+            tags = originals.isEmpty() ? Set.of() : originals.get(0).getTags();
         }
 
         @Override
@@ -243,7 +268,7 @@ public final class HeddleEngine implements TestEngine {
 
         @Override
         public boolean mayRegisterTests() {
-            return type == Type.CONTAINER;
+            return isContainer();
         }
     }
 }

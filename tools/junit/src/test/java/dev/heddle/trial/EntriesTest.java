@@ -10,17 +10,18 @@ import dev.heddle.junit.SimulatedRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.Year;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.Assume;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TagFilter;
@@ -31,6 +32,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.runner.JUnitCore;
 import org.junit.runner.Result;
 import org.junit.runner.RunWith;
+import org.junit.runners.Parameterized;
 import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
 import sbt.testing.Logger;
@@ -118,15 +120,43 @@ class EntriesTest {
         }
     }
 
-    /** Returns the results of all tests of a class but those with the tag {@code docker}. */
+    @RunWith(Parameterized.class)
+    public static class Rows {
+        @Parameterized.Parameter
+        public int row;
+
+        @Parameterized.Parameters
+        public static List<Integer> rows() {
+            return List.of(0, 1);
+        }
+
+        @org.junit.Test
+        public void each() {
+            Assume.assumeTrue(row == 0);
+        }
+    }
+
+    /** A class whose test only the build finds, because it has no rows on the simulated date. */
+    public static class RealRows extends Rows {
+        @Parameterized.Parameters
+        public static List<Integer> rows() {
+            return LocalDate.now().equals(LocalDate.of(2026, 1, 1)) ? List.of() : List.of(0);
+        }
+    }
+
     private static Map<String, String> launch(Class<?> type) {
+        return launch(DiscoverySelectors.selectClass(type));
+    }
+
+    /** Returns the results of the selected tests but those with the tag {@code docker}, and of failed containers. */
+    private static Map<String, String> launch(DiscoverySelector selector) {
         Map<String, String> results = new TreeMap<>();
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(type)).filters(TagFilter.excludeTags("docker")).build(),
+                .selectors(selector).filters(TagFilter.excludeTags("docker")).build(),
                 new TestExecutionListener() {
                     @Override
                     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                        if (test.isTest()) {
+                        if (test.isTest() || result.getStatus() == TestExecutionResult.Status.FAILED) {
                             results.merge(test.getDisplayName().replace("()", ""), result.getStatus().name(),
                                     String::concat);
                         }
@@ -145,6 +175,18 @@ class EntriesTest {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
                 launch(InGradle.class));
         assertOnlyTheSelectedTestRanForReal();
+    }
+
+    @Test
+    @SetSystemProperty(key = "heddle.test", value = "true")
+    void theEngineReportsEachRowOfJunit4() {
+        assertEquals(Map.of("each[0]", "SUCCESSFUL", "each[1]", "ABORTED"), launch(Rows.class));
+    }
+
+    @Test
+    @SetSystemProperty(key = "heddle.test", value = "true")
+    void theEngineFailsASelectedTestThatItCannotFind() {
+        assertEquals(Map.of("each", "FAILED"), launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
     }
 
     @Test
