@@ -24,6 +24,7 @@ public final class TestProgress {
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final List<Caught> caught = new ArrayList<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
+    private final Map<String, String> deadlocks = new HashMap<>();
     private final Set<String> concurrent = new HashSet<>();
     /** The step in which the last test ended, and the last step that created work for another thread or an actor. */
     private long lastEndStep;
@@ -33,6 +34,7 @@ public final class TestProgress {
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
     private Throwable hang;
+    private String deadlock;
 
     /** The last call that was refused with an ordinary exception, and true if the running test has made it. */
     private UncontrolledBehavior denial;
@@ -75,6 +77,9 @@ public final class TestProgress {
         if (deniedNow) {
             denials.put(test, denial);
         }
+        if (deadlock != null) {
+            deadlocks.put(test, deadlock);
+        }
         // A test may skip itself because a refused call has failed.
         if (denial != null && (status != TestResult.Status.PASSED || hang != null)
                 && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
@@ -96,6 +101,7 @@ public final class TestProgress {
         running = null;
         uncontrolled = null;
         hang = null;
+        deadlock = null;
         deniedNow = false;
         caught.clear();
         firstStep = step.getAsLong();
@@ -134,6 +140,11 @@ public final class TestProgress {
     public synchronized void hangs(Throwable where) {
         hang = where;
         caught(where);
+    }
+
+    /** Records a deadlock for the test that finishes next. The test does not fail, as it may expect the deadlock. */
+    public synchronized void deadlocked(String description) {
+        deadlock = deadlock == null ? description : deadlock;
     }
 
     /** Ends an execution that cannot go on. Blames the running test, unless an earlier one may be the cause. */
@@ -192,6 +203,11 @@ public final class TestProgress {
     /** Returns the last call of a test that was {@linkplain #denied denied}, or null. */
     public synchronized UncontrolledBehavior denial(String test) {
         return denials.get(test);
+    }
+
+    /** Returns the description of the first deadlock during a test, or null. */
+    public synchronized String deadlock(String test) {
+        return deadlocks.get(test);
     }
 
     /** Returns the result of a test, or null if it has none. */

@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
@@ -20,11 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Turns the results of a class's orders into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
     /** The real time for explaining one failure. It does not affect the test's outcome. */
     private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The name that a thread or an actor has in schedules. */
+    private static final Pattern OWNER = Pattern.compile("(?<!\\S)" + TestProgram.NODE + "(/[^\\s,]+)?(?=[\\s,]|$)");
 
     private final TestSelection selection;
     private final FailureFiles files;
@@ -166,6 +170,9 @@ final class ClassVerdicts {
         boolean passes = tally.failures < tally.executions || diagnosis.passesSomehow();
         boolean told = passes && diagnosis.failing() != null && !diagnosis.lines().isEmpty();
         List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
+        Optional.ofNullable(failing.progress().deadlock(test)).ifPresent(deadlock -> details.add(
+                "deadlock: " + OWNER.matcher(deadlock)
+                        .replaceAll(owner -> Matcher.quoteReplacement(TestStep.name(owner.group())))));
         details.addAll(passes ? diagnosis.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
         if (!passes && tally.rejection == null && tally.executions > 0) {

@@ -10,6 +10,7 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.PowerLoss;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.schedule.Quantity;
@@ -123,7 +124,12 @@ final class TestSystem implements TargetSystem {
     public boolean isFinished() {
         if (progress == null) {
             return false;
-        } else if (finished != progress.count()) {
+        }
+        Deadlock deadlock = world.cluster().deadlock();
+        if (deadlock != null) {
+            progress.deadlocked(deadlock.description());
+        }
+        if (finished != progress.count()) {
             beginTest();
             over |= progress.results().containsKey(focus);
         } else if (world.history().steps() - sinceStep > maxSteps()) {

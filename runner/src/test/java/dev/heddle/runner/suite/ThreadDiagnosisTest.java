@@ -1,0 +1,22 @@
+package dev.heddle.runner.suite;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The explanations of failures among plain threads. */
+class ThreadDiagnosisTest {
+    private void assertExplained(String className, String test, String pattern) throws ClassNotFoundException {
+        Class<?> type = Class.forName("dev.heddle.awkward." + className, false, getClass().getClassLoader());
+        String text = String.join("\n", EmbeddedSuite.simulate(type, List.of(test), 20, key -> null).get(0).lines());
+        assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(text).find(), text);
+    }
+
+    @Test
+    void aDeadlockIsNamedHoweverTheTestFails() throws ClassNotFoundException {
+        assertExplained("LockOrder", "hangs", "the test hangs.*deadlock: b waits for a at LockOrder.*a waits for b at");
+        assertExplained("LockOrder", "timesOut", "deadlock: d waits for c at LockOrder.*c waits for d at");
+    }
+}
