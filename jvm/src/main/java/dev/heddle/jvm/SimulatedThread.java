@@ -150,7 +150,7 @@ public final class SimulatedThread {
         String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
         owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
         process.jvm.becomesConcurrent();
-        process.jvm.port.ready(new NamedTask(owner, "start", false), this::resume);
+        process.jvm.port.ready(new ThreadStart(owner), this::resume);
     }
 
     /** Returns true for a thread of the application, and false for a worker. */

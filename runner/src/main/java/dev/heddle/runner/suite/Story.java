@@ -147,8 +147,9 @@ final class Story {
 
     private boolean isWorthTelling(int index) {
         TestStep step = steps.get(index);
-        return !step.sends(null).isEmpty()
-                || step.event() instanceof Deliver && (!step.internal() || !step.place().isEmpty());
+        return !step.sends(null).isEmpty() || step.isWorkOfThread()
+                || step.event() instanceof Deliver
+                        && (step.role() != TestStep.Role.INTERNAL || !step.place().isEmpty());
     }
 
     private boolean isRelated(int index, List<Integer> essential) {
@@ -171,7 +172,7 @@ final class Story {
         sends = sends.subList(Math.max(0, sends.size() - MAX_SENDS), sends.size());
         numbers.put(index, lines.size() + 1);
         if (!step.isOfTest()) {
-            add(sentence(step, sends), place(step, sends));
+            add(sentence(step.words() + (startsLate(step) ? " late" : ""), sends), place(step, sends));
         } else {
             if (step.event() instanceof Fire fire && fire.timer().equals("wake-up")
                     && (index == last || index == decisive)) {
@@ -196,8 +197,13 @@ final class Story {
         return place.equals(Deviations.AFTER_SEND) ? "after a send" : "before " + place;
     }
 
-    private static String sentence(TestStep step, List<TestStep.Send> sends) {
-        return step.words() + sends.stream().map(send -> ", and " + send.words()).collect(Collectors.joining());
+    private boolean startsLate(TestStep step) {
+        return step.role() == TestStep.Role.THREAD_START && deviations.stream()
+                .anyMatch(deviation -> deviation instanceof Postpone postponed && postponed.step().equals(step.id()));
+    }
+
+    private static String sentence(String beginning, List<TestStep.Send> sends) {
+        return beginning + sends.stream().map(send -> ", and " + send.words()).collect(Collectors.joining());
     }
 
     private static String place(TestStep step, List<TestStep.Send> sends) {
@@ -220,6 +226,6 @@ final class Story {
         String place = place(early, sends);
         int number = Math.min(lines.size(), numbers.getOrDefault(decisive, lines.size()));
         lines.add("It passes if this happens before step " + number + ": "
-                + sentence(early, sends) + (place.isEmpty() ? "." : " (" + place + ")."));
+                + sentence(early.words(), sends) + (place.isEmpty() ? "." : " (" + place + ")."));
     }
 }

@@ -46,9 +46,10 @@ record Swap(TestStep early, StepId late) {
         return index < 0 ? steps.size() : index;
     }
 
-    /** Returns true if the order of two steps can matter. A thread may look at anything that an actor has done. */
+    /** Returns true if the order of two steps can matter. A thread may look at anything that others have done. */
     private static boolean conflict(TestStep one, TestStep other) {
-        return Stream.of(one, other).anyMatch(step -> step.isOfTest() || step.id().label().equals(Deviations.RESUME))
+        return Stream.of(one, other).anyMatch(step -> step.isOfTest() || step.id().label().equals(Deviations.RESUME)
+                || step.role() == TestStep.Role.THREAD_START || step.isWorkOfThread())
                 || !Collections.disjoint(one.touched(), other.touched());
     }
 }

@@ -22,13 +22,23 @@ import java.util.Set;
  * @param number see {@link History#steps}
  * @param ids the names of the step in the fixed order. A timer has two: for its firing, and for its message.
  * @param cause the index of the step that made this one possible, or -1
- * @param internal true for the bookkeeping of a library
  * @param place the first line of the user's code in the step, or an empty text
  * @param log the lines of the step, which include its {@linkplain LogLine#ACTION actions}
  */
 record TestStep(
-        long number, List<StepId> ids, Event event, int cause, boolean internal, String place, List<LogLine> log) {
+        long number, List<StepId> ids, Event event, int cause, Role role, String place, List<LogLine> log) {
     private static final int MAX_TEXT = 70;
+
+    /** The kinds of steps that an explanation tells apart. */
+    enum Role {
+        /** The bookkeeping of a library. */
+        INTERNAL,
+        /** The first step of a thread. */
+        THREAD_START,
+        /** A later step of a thread that the test or its code has started. */
+        THREAD,
+        OTHER
+    }
 
     /** A message that the code of a step sends, or a request to stop an actor. */
     record Send(String words, String place) {}
@@ -39,6 +49,11 @@ record TestStep(
 
     boolean isOfTest() {
         return TestProgram.isTestThread(id().owner()) && !id().label().equals(Task.FUTURE);
+    }
+
+    /** Returns true if a thread other than the test's runs the user's code in this step. */
+    boolean isWorkOfThread() {
+        return (role == Role.THREAD_START || role == Role.THREAD) && !place.isEmpty() && !isOfTest();
     }
 
     /**

@@ -8,9 +8,12 @@ import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.ThreadStart;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Records one execution of tests. */
@@ -20,6 +23,7 @@ final class TestStepRecorder implements StepListener {
 
     /** The origins of all messages, timers and tasks, by their serial numbers. */
     private final List<Creation> creations = new ArrayList<>();
+    private final Set<String> threads = new HashSet<>();
     private String place = "";
 
     /** @param id the name that a timer got when it was armed; possibly null for others */
@@ -39,13 +43,22 @@ final class TestStepRecorder implements StepListener {
             List<StepId> ids = Stream.of(creation.id, action == pending ? pending.id() : null)
                     .filter(Objects::nonNull).distinct().toList();
             steps.add(new TestStep(world.history().steps(), ids, action.toEvent(), creation.step,
-                    pending.isInternal(), place, world.log().lines()));
+                    role(pending), place, world.log().lines()));
         }
         List<Pending> created = world.history().created();
         while (creations.size() < created.size()) {
             creations.add(new Creation(steps.size() - 1, created.get(creations.size()).id()));
         }
         place = "";
+    }
+
+    private TestStep.Role role(Pending pending) {
+        if (pending instanceof ThreadStart) {
+            threads.add(pending.receiver().name());
+            return TestStep.Role.THREAD_START;
+        }
+        return threads.contains(pending.receiver().name()) ? TestStep.Role.THREAD
+                : pending.isInternal() ? TestStep.Role.INTERNAL : TestStep.Role.OTHER;
     }
 
     @Override

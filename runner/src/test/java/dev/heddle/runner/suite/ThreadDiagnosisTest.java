@@ -19,4 +19,10 @@ class ThreadDiagnosisTest {
         assertExplained("LockOrder", "hangs", "the test hangs.*deadlock: b waits for a at LockOrder.*a waits for b at");
         assertExplained("LockOrder", "timesOut", "deadlock: d waits for c at LockOrder.*c waits for d at");
     }
+
+    @Test
+    void aThreadThatStartsLateIsNamed() throws ClassNotFoundException {
+        assertExplained("LateThread", "expectsTheOrderOfStarts",
+                "(\\d)\\. second starts.*first starts late.*It passes if this happens before step \\1: first starts");
+    }
 }
