@@ -1,5 +1,6 @@
 package dev.heddle.junit;
 
+import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
@@ -94,7 +95,8 @@ public final class SbtTests implements Framework {
 
         @Override
         public String done() {
-            if (classes.get() > 0 && checked.get() == 0 && setting("heddle.share") == null) {
+            boolean isPart = PropertyNames.setting("heddle.share", this::setting, System.getenv()).isPresent();
+            if (classes.get() > 0 && checked.get() == 0 && !isPart) {
                 throw new IllegalStateException("no test was checked; select tests by their full names, and enable at"
                         + " least one");
             }
