@@ -128,7 +128,7 @@ final class Spinning {
      * such as the start of Spring, must not pause, because its number of polls depends on what the JDK has cached.
      */
     private boolean isInLoop() {
-        return SimulatedJvm.outside(() -> places.merge(Frames.ofApplication(Thread.currentThread()), 1, Integer::sum))
+        return thread.carrier.outside(() -> places.merge(Frames.ofApplication(Thread.currentThread()), 1, Integer::sum))
                 >= VISITS_IN_LOOP;
     }
 

@@ -270,4 +270,22 @@ class WaitingTest {
             }
         }));
     }
+
+    @Test
+    void longWorkWithoutALoopDoesNotPause() {
+        assertEquals("0", story(() -> {
+            long startMillis = System.currentTimeMillis();
+            countLeaves(18, new AtomicLong());
+            note(System.currentTimeMillis() - startMillis);
+        }));
+    }
+
+    private static void countLeaves(int depth, AtomicLong leaves) {
+        if (depth == 0) {
+            leaves.incrementAndGet();
+        } else {
+            countLeaves(depth - 1, leaves);
+            countLeaves(depth - 1, leaves);
+        }
+    }
 }
