@@ -13,6 +13,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -80,7 +81,7 @@ public final class ReflectiveAccess {
         return !type.getModule().isNamed();
     }
 
-    /** Hides the methods that rewriting has added to a class. */
+    /** Hides the methods that rewriting has added, and sorts the others: HotSpot's order differs between runs. */
     @Intercept.Body(value = "jdk.internal.reflect.Reflection.filterMethods", when = "mayBeRewritten")
     public static Method[] withoutGenerated(Class<?> type, Method[] methods) {
         List<Method> original = new ArrayList<>();
@@ -89,6 +90,7 @@ public final class ReflectiveAccess {
                 original.add(method);
             }
         }
+        original.sort(Comparator.comparing(Method::getName).thenComparing(Method::toString));
         return original.toArray(new Method[0]);
     }
 

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.heddle.jvm.testing.Rewritten;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -43,5 +46,12 @@ class ClassPathViewTest {
 
         assertEquals(String.valueOf(ObjectStreamClass.lookup(original).getSerialVersionUID()),
                 story(() -> note(ObjectStreamClass.lookup(Counter.class).getSerialVersionUID())));
+    }
+
+    @Test
+    void methodsAreListedInAFixedOrder() {
+        List<String> names = Stream.of(ThreadTest.class.getDeclaredMethods()).map(Method::getName).toList();
+
+        assertEquals(names.stream().sorted().toList(), names);
     }
 }
