@@ -1,10 +1,10 @@
 package dev.heddle.canary;
 
-import javax.management.remote.JMXConnectionNotification;
+import javax.management.MBeanServerDelegate;
 
 /** Sends the real time, which it gets from a part of the JDK that Heddle does not control. */
 public final class StartTime extends Canary {
     public StartTime() {
-        super(() -> new JMXConnectionNotification("type", "source", "id", 0, null, null).getTimeStamp());
+        super(() -> Long.valueOf(new MBeanServerDelegate().getMBeanServerId().replaceFirst(".*_", "")));
     }
 }
