@@ -20,8 +20,15 @@ import java.util.stream.Stream;
 /**
  * The file with the verdicts of one module or one part of a suite, which {@code merge} reads. Its first line names the
  * part. Each further line is a verdict, whose values are separated by tabs.
+ *
+ * @param suite a number that all parts of the same module have in common, or 0 if it is unknown
  */
-public record SuiteResults(Share share, List<TestVerdict> verdicts) {
+public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
+
+    /** Creates the results of a JVM that does not know the classes of the other parts. */
+    SuiteResults(Share share, List<TestVerdict> verdicts) {
+        this(0, share, verdicts);
+    }
     /** Returns true if a file is named like a file of results. */
     public static boolean isName(Path file) {
         return file.getFileName().toString().matches("tests-[0-9]+-of-[0-9]+\\.txt");
@@ -29,7 +36,7 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
 
     /** Writes the file into a folder, and returns it. */
     public Path write(Path folder) throws IOException {
-        StringBuilder text = new StringBuilder(share.number() + "/" + share.of() + "\n");
+        StringBuilder text = new StringBuilder(share.number() + "/" + share.of() + "\t" + suite + "\n");
         for (TestVerdict verdict : verdicts) {
             TestVerdict.Executions orders = verdict.executions();
             TestVerdict.Saved files =
@@ -70,10 +77,10 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
      */
     public static List<TestVerdict> merge(List<Path> files, boolean complete) {
         List<SuiteResults> parts = files.stream().map(SuiteResults::read).toList();
-        Set<Share> present = parts.stream().map(SuiteResults::share).collect(Collectors.toSet());
         for (SuiteResults part : complete ? parts : List.<SuiteResults>of()) {
             for (int number = 1; number <= part.share.of(); number++) {
-                if (!present.contains(new Share(number, part.share.of()))) {
+                Share needed = new Share(number, part.share.of());
+                if (parts.stream().noneMatch(other -> other.suite == part.suite && other.share.equals(needed))) {
                     throw new UsageException("a result of part " + number + " of " + part.share.of()
                             + " is missing; run that part, and name its folder too");
                 }
@@ -89,7 +96,8 @@ public record SuiteResults(Share share, List<TestVerdict> verdicts) {
     static SuiteResults read(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
-            return new SuiteResults(Share.parse(lines.get(0)),
+            String[] heading = lines.get(0).split("\t", -1);
+            return new SuiteResults(Integer.parseInt(heading[1]), Share.parse(heading[0]),
                     lines.stream().skip(1).map(line -> verdict(line, file)).toList());
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);

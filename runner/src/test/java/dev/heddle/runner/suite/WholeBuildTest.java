@@ -220,6 +220,14 @@ class WholeBuildTest {
     }
 
     @Test
+    void aPartOfAnotherModuleDoesNotReplaceAMissingPart() throws IOException {
+        Path first = new SuiteResults(7, new Share(1, 2), List.of()).write(folder);
+        Path second = new SuiteResults(8, new Share(2, 2), List.of()).write(folder);
+
+        assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first, second), true));
+    }
+
+    @Test
     void theProgressIsABarWithTheTimeLeft() {
         assertEquals("[#####---------------] 214 tests, 1,200 orders, 1 failing, 7:05 left",
                 new SuiteProgress(0.25, 214, 1_200, 1, TimeUnit.SECONDS.toNanos(425)).line());

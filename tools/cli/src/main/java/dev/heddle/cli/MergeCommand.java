@@ -60,7 +60,8 @@ final class MergeCommand extends Subcommand {
         }
         verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
         SuiteReports.neglect(verdicts).ifPresent(output()::remark);
-        return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, result -> result);
+        return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, false,
+                result -> result);
     }
 
     private List<Path> files(Predicate<Path> isResult) {

@@ -19,15 +19,18 @@ final class SuiteConclusion {
     /**
      * Prints and writes the summary, and returns the exit code.
      *
+     * @param isPart true for one part of a run, which passes even if all its tests are skipped
      * @param more adds further members to the JSON
      */
-    static int print(SuiteReports suite, Output output, boolean interrupted, UnaryOperator<Json> more) {
+    static int print(
+            SuiteReports suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
         // Only a part of a run, or a build's module, can be empty.
         boolean empty = suite.verdicts().isEmpty();
-        int exit = interrupted ? ExitCode.INTERRUPTED : empty ? ExitCode.OK : suite.exit();
+        boolean excused = empty || isPart && suite.exit() == ExitCode.USAGE;
+        int exit = interrupted ? ExitCode.INTERRUPTED : excused ? ExitCode.OK : suite.exit();
         String summary = interrupted ? "interrupted; so far " + suite.summary()
                 : empty ? "there are no tests in this part"
-                        : suite.summary() + (exit == ExitCode.USAGE ? "; nothing was checked" : "");
+                        : suite.summary() + (suite.exit() == ExitCode.USAGE ? "; nothing was checked" : "");
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         Path page = null;
         Path markdown = null;

@@ -4,20 +4,14 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.DateOption;
 import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
-import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
-import dev.heddle.report.json.Json;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.suite.KnownFlaky;
 import dev.heddle.runner.suite.OrderPlan;
@@ -32,7 +26,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -122,7 +116,8 @@ final class TestCommand extends Subcommand {
         }
         List<TestSelection> all = schedule != null ? List.of(SuiteOptions.subject(options.kept().get(0)))
                 : selected != null ? TestDiscovery.read(selected) : discover(paths);
-        List<String> own = part.select(all.stream().map(TestSelection::className).toList());
+        List<String> names = all.stream().map(TestSelection::className).toList();
+        List<String> own = part.select(names);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
         List<TestVerdict> verdicts = new SuiteRun(
                 options, new TerminalListener(output(), status(), find -> {}), environment().control())
@@ -136,9 +131,9 @@ final class TestCommand extends Subcommand {
             output().news(List.of(options.known().update(verdicts)));
         }
         if (!interrupted && schedule == null) {
-            save(new SuiteResults(part, verdicts));
+            save(new SuiteResults(Set.copyOf(names).hashCode(), part, verdicts));
         }
-        return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted,
+        return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted, share != null,
                 result -> result.put("seed", seed));
     }
 
