@@ -193,6 +193,7 @@ final class PlainRun {
     /** @param arguments the class path, the folder of the files, the time limit, a class, and its selected tests */
     public static void main(String[] arguments) throws IOException, InterruptedException, ClassNotFoundException {
         read(Path.of(arguments[1], PROPERTIES)).forEach(System.getProperties()::putIfAbsent);
+        System.setProperty("java.class.path", arguments[0]);
         Duration limit = Duration.parse(arguments[2]);
         TestSelection selection = new TestSelection(arguments[3], Stream.of(arguments).skip(4).toList());
         ClassLoader loader = new PlainClassLoader(TargetClassPath.parseClassPath(arguments[0]));
