@@ -34,6 +34,9 @@ public final class SimulatedProcess {
     /** The number of {@link #started} threads that have not ended, now and at its highest. */
     int liveThreads;
     int peakThreads;
+
+    /** The thread of {@link #startMain}, or null. */
+    SimulatedThread main;
     private final List<Resource> resources = new ArrayList<>();
     StaticState statics;
     /** The environment variables, or null if they are those of Heddle's own process. */
@@ -99,7 +102,7 @@ public final class SimulatedProcess {
     /** Returns true if a thread that the application has started still runs, and keeps a JVM from ending. */
     public boolean hasThreads() {
         return started.stream()
-                .anyMatch(thread -> thread.state != SimulatedThread.State.ENDED && !thread.carrier.thread.isDaemon());
+                .anyMatch(thread -> thread.state != SimulatedThread.State.ENDED && thread.outlastsMain());
     }
 
     /** Returns the adapter's object for this process, or null. */
@@ -231,6 +234,15 @@ public final class SimulatedProcess {
     public void run(Endpoint owner, Runnable code) {
         restartDraws();
         workers.run(owner, code);
+    }
+
+    /**
+     * Runs the main method on a thread of its own, which other threads can join. Reports an exception to the engine,
+     * even if the application has a handler. Must be the last action of a step.
+     */
+    public void startMain(Runnable code) {
+        main = new SimulatedThread(this, "main");
+        main.startAsMain(code);
     }
 
     /** Runs code like {@link #run}, but returns its result and passes on its exceptions. */

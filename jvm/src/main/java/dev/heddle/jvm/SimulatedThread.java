@@ -140,6 +140,25 @@ public final class SimulatedThread {
 
     /** Registers a new thread of the application. The real thread starts only when the engine chooses it. */
     void start(Thread thread) {
+        register(thread);
+        String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
+        owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
+        process.jvm.becomesConcurrent();
+        process.jvm.port.ready(new ThreadStart(owner), this::resume);
+    }
+
+    /** Hands the current step to a new main thread, which works for its node. */
+    void startAsMain(Runnable code) {
+        Thread thread = new Thread(null, code, name, 0, false);
+        thread.setDaemon(false);
+        thread.setContextClassLoader(process.jvm.loader);
+        IdentityHashes.assign(thread, process.statics.seed());
+        register(thread);
+        owner = process.node().endpoint();
+        resume();
+    }
+
+    private void register(Thread thread) {
         interrupted = thread.isInterrupted();
         carrier = Carrier.add(thread, process.jvm);
         carrier.jvm = process.jvm;
@@ -147,15 +166,16 @@ public final class SimulatedThread {
         carrier.running = this;
         process.started.add(this);
         process.peakThreads = Math.max(process.peakThreads, ++process.liveThreads);
-        String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
-        owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
-        process.jvm.becomesConcurrent();
-        process.jvm.port.ready(new ThreadStart(owner), this::resume);
     }
 
     /** Returns true for a thread of the application, and false for a worker. */
     boolean isApplicationThread() {
         return real.isApplicationThread();
+    }
+
+    /** Returns true if this thread of the application keeps its process alive after the main method has returned. */
+    boolean outlastsMain() {
+        return this != process.main && !carrier.thread.isDaemon();
     }
 
     /** Called on a thread of the application when its code has ended. */
@@ -167,7 +187,7 @@ public final class SimulatedThread {
         }
         state = State.ENDED;
         process.liveThreads--;
-        if (process.isAlive() && !carrier.thread.isDaemon()) {
+        if (process.isAlive() && outlastsMain()) {
             process.onThreadEnd.run();
         }
         process.jvm.locks.notifyWaiters(process.jvm, carrier.thread, true);

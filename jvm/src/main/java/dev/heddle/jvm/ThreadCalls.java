@@ -69,7 +69,7 @@ public final class ThreadCalls {
             handler = own.process.defaultHandler;
         }
         try {
-            if (handler == null || thrown instanceof VirtualMachineError) {
+            if (handler == null || own == own.process.main || thrown instanceof VirtualMachineError) {
                 if (own.process.errorStream != null && !(thrown instanceof VirtualMachineError)) {
                     own.process.errorStream.print("Exception in thread \"" + name(thread) + "\" ");
                     thrown.printStackTrace(own.process.errorStream);

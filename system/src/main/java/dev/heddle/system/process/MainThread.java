@@ -32,7 +32,7 @@ final class MainThread {
     }
 
     void start() {
-        host.process().run(node.endpoint(), this::run);
+        host.process().startMain(this::run);
     }
 
     /** Returns the receiver of commands that a launcher has chosen, or null. */
