@@ -85,10 +85,11 @@ final class DeadlockDetector {
 
     /**
      * Returns true if a waiting thread joins another thread. Any other wait on a thread's monitor may end by a
-     * notification, and a thread that joins itself only keeps its process alive.
+     * notification, and a thread that joins itself only keeps its process alive, unless it is a shutdown hook.
      */
     private static boolean joins(SimulatedThread thread) {
-        return thread.lock instanceof Thread && thread.lock != thread.carrier.thread
+        return thread.lock instanceof Thread target
+                && (target != thread.carrier.thread || thread.process.shutdownHooks().contains(target))
                 && Frames.isJoining(thread.carrier.thread);
     }
 

@@ -6,16 +6,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 
 /** The code that runs when a process ends in an orderly way; see {@link Runtime#addShutdownHook}. */
 public final class ShutdownHooks {
     private final List<Thread> hooks = new ArrayList<>();
     private final Deque<File> toDelete = new ArrayDeque<>();
+    private final Semaphore allStarted = new Semaphore(0);
     private boolean begun;
 
     public void add(Thread hook) {
         requireNotBegun();
-        if (hook.isAlive() || hooks.stream().anyMatch(known -> known == hook)) {
+        if (hook.isAlive() || contains(hook)) {
             throw new IllegalArgumentException(hook.isAlive() ? "Hook already running" : "Hook previously registered");
         }
         hooks.add(hook);
@@ -51,6 +53,29 @@ public final class ShutdownHooks {
             IdentityHashes.beforeStart(hook);
             hook.start();
         }
+        allStarted.release(Integer.MAX_VALUE);
+        joinAll();
+        toDelete.forEach(File::delete);
+    }
+
+    /**
+     * Blocks a caller of {@link System#exit} until its process ends, as a JVM does. The caller joins the hooks first,
+     * so that a hook which waits for it is reported as a deadlock. Returns at once if there are no hooks, or if the
+     * caller is a worker, because an actor system could not terminate around a blocked actor.
+     */
+    public void blockExiting(SimulatedThread caller) {
+        if (!hooks.isEmpty() && caller.isApplicationThread()) {
+            allStarted.acquireUninterruptibly();
+            joinAll();
+            new Semaphore(0).acquireUninterruptibly();
+        }
+    }
+
+    boolean contains(Thread hook) {
+        return hooks.stream().anyMatch(known -> known == hook);
+    }
+
+    private void joinAll() {
         for (Thread hook : hooks) {
             while (ThreadCalls.isAlive(hook)) {
                 try {
@@ -60,6 +85,5 @@ public final class ShutdownHooks {
                 }
             }
         }
-        toDelete.forEach(File::delete);
     }
 }

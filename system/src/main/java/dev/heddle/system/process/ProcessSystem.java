@@ -10,11 +10,10 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -62,6 +61,7 @@ public final class ProcessSystem extends ScenarioSystem {
             main.exits(status);
             if (orderly) {
                 host.shutDown();
+                process.shutdownHooks().blockExiting(SimulatedThread.current());
             } else {
                 host.restartAfter(0);
             }
