@@ -10,17 +10,22 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
 final class MainThread {
     /** The number of lines of the application's log that are shown if its start fails. */
     private static final int OUTPUT_LINES = 5;
 
+    /** The virtual time after which a main method counts as running, and no longer as starting. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final ProcessHost host;
     private final Reception reception;
     private final Definition scenario;
     private final Node node;
     private final Port port;
+    private long begunNanos;
     private boolean ended;
 
     MainThread(ProcessHost host, Reception reception, Definition scenario) {
@@ -53,7 +58,7 @@ final class MainThread {
     }
 
     private void run() {
-        long begunNanos = port.nowNanos();
+        begunNanos = port.nowNanos();
         Object started;
         try {
             started = startApplication();
@@ -67,6 +72,9 @@ final class MainThread {
                 throw MainThread.<RuntimeException>unchecked(thrown);
             }
             rejectIfRefused("threw " + StableText.of((Object) thrown), thrown);
+            if (!isStarting()) {
+                throw MainThread.<RuntimeException>unchecked(thrown);
+            }
             String output = recentOutput("");
             throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         } finally {
@@ -88,7 +96,11 @@ final class MainThread {
     /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
     private boolean isScenarioAtFault() {
         return !ended && node.incarnation() == 1 && !node.disk().isFaulty()
-                && (port.faultFree() || !host.resident.isActive());
+                && (port.faultFree() || isStarting() && !host.resident.isActive());
+    }
+
+    private boolean isStarting() {
+        return scenario.launcher != null || port.nowNanos() - begunNanos < START_NANOS;
     }
 
     /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */

@@ -1,0 +1,28 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The main thread, the shutdown hooks and the exit of a process. */
+class ProcessEndsTest {
+    @TempDir
+    private Path out;
+
+    @ParameterizedTest
+    @CsvSource({
+        "hookJoinsMain, no violation",
+        "hookJoinsExitingThread, no-deadlock violated",
+        "hookExits, no-deadlock violated",
+        "mainThrowsLater, no-uncaught-exception violated"
+    })
+    void endsAsAJvmDoes(String scenario, String verdict) {
+        CliRun run = CliRun.withTestClasses("fuzz", "dev.heddle.cases.ProcessEnds#" + scenario, "--seed", "1",
+                "--jobs", "1", "--executions", "10", "--no-minimize", "--out", out.toString());
+
+        assertTrue(run.out().contains(verdict), run.toString());
+    }
+}
