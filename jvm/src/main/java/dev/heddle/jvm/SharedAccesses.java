@@ -88,9 +88,11 @@ final class SharedAccesses {
 
     /**
      * Returns true if a thread may be preempted now. An initializer is not preempted, because it may run in one
-     * execution and not in the next.
+     * execution and not in the next. Neither is the background process, which stops the actors of a node that is down:
+     * no step would resume it.
      */
     private boolean isWatched(SimulatedThread thread) {
-        return enabled && thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive();
+        return enabled && thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive()
+                && thread.process.node() != null;
     }
 }
