@@ -23,6 +23,8 @@ import org.objectweb.asm.tree.MethodNode;
 final class PreemptionPoints implements Opcodes {
     private static final Pattern COLLECTION = Pattern.compile(
             "java/util/\\w*(Map|Set|List|Queue|Deque|Collection)|scala/collection/mutable/.*");
+    /** The classes that hold a local {@code var} which a Scala function has captured. */
+    private static final Pattern CAPTURED_VARIABLE = Pattern.compile("scala/runtime/\\w+Ref");
     private static final Set<String> POLLED =
             Set.of("java/util/Queue", "java/util/Deque", "java/util/Map", "java/lang/Thread");
 
@@ -52,8 +54,9 @@ final class PreemptionPoints implements Opcodes {
 
     private boolean isPoll(AbstractInsnNode instruction) {
         if (instruction.getOpcode() == GETFIELD || instruction.getOpcode() == GETSTATIC) {
-            Classes.Declared field = classes.field((FieldInsnNode) instruction);
-            return field != null && field.is(ACC_VOLATILE);
+            FieldInsnNode read = (FieldInsnNode) instruction;
+            Classes.Declared field = classes.field(read);
+            return field != null ? field.is(ACC_VOLATILE) : isCaptured(read) && read.owner.contains("Volatile");
         }
         return instruction instanceof MethodInsnNode call && isVirtual(call)
                 && (isConcurrent(call.owner) || POLLED.contains(call.owner));
@@ -78,12 +81,13 @@ final class PreemptionPoints implements Opcodes {
 
     private InsnList before(MethodNode method, FieldInsnNode instruction, String place) {
         Classes.Declared field = classes.field(instruction);
+        boolean mutable = field != null ? !field.is(ACC_FINAL | ACC_SYNTHETIC) : isCaptured(instruction);
         // A constructor must not pass on its object before it has called the constructor of the superclass.
-        if (field == null || field.is(ACC_FINAL | ACC_SYNTHETIC) || method.name.equals("<init>")
-                || instruction.name.equals("MODULE$")) {
+        if (!mutable || method.name.equals("<init>") || instruction.name.equals("MODULE$")) {
             return Code.of();
         }
-        InsnList access = access(field.type().name + "." + instruction.name, place);
+        String declaringClass = field != null ? field.type().name : instruction.owner;
+        InsnList access = access(declaringClass + "." + instruction.name, place);
         Type owner = Type.getObjectType(instruction.owner);
         return switch (instruction.getOpcode()) {
             case GETFIELD -> Code.withCopies(method, List.of(owner), 1, access);
@@ -120,6 +124,10 @@ final class PreemptionPoints implements Opcodes {
     private InsnList access(String variable, String place) {
         return Code.of(
                 new LdcInsnNode(variable), new LdcInsnNode(place), Code.call(handlers.get(Handlers.Fixed.ACCESS)));
+    }
+
+    private static boolean isCaptured(FieldInsnNode field) {
+        return field.name.equals("elem") && CAPTURED_VARIABLE.matcher(field.owner).matches();
     }
 
     private static boolean isVirtual(MethodInsnNode call) {
