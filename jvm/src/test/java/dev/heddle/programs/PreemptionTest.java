@@ -76,6 +76,35 @@ class PreemptionTest {
     }
 
     @Test
+    void aPreemptionLosesAnUpdateOfAnArrayThatStandsForAVariable() {
+        Set<String> stories = new Simulation(() -> {
+            int[] count = {0};
+            for (Thread thread : List.of(start("a", () -> count[0]++), start("b", () -> count[0]++))) {
+                thread.join();
+            }
+            note(count[0]);
+        }).with("at 0s preempt n1/a at PreemptionTest.java:82 #2").distinctStories(10);
+        assertTrue(stories.contains("1"), stories::toString);
+    }
+
+    @Test
+    void arraysOfWideValuesAndOfObjectsKeepTheirElements() {
+        assertEquals("3 1.5 ab true", new Simulation(() -> {
+            long[] sum = {1};
+            double[] half = {3};
+            String[][] texts = {{"a"}};
+            boolean[] done = {false};
+            start("a", () -> {
+                sum[0] += 2;
+                half[0] /= 2;
+                texts[0][0] += "b";
+                done[0] = true;
+            }).join();
+            note(sum[0] + " " + half[0] + " " + texts[0][0] + " " + done[0]);
+        }).withPreemptions().story());
+    }
+
+    @Test
     void aScheduleNamesThePlace() {
         String write = "PreemptionTest.java:30";
         Set<String> stories = twoThreads(Account::deposit).with("at 0s preempt n1/a at " + write).withSteps()

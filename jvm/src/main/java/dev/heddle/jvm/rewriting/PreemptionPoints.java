@@ -27,6 +27,9 @@ final class PreemptionPoints implements Opcodes {
     private static final Pattern CAPTURED_VARIABLE = Pattern.compile("scala/runtime/\\w+Ref");
     private static final Set<String> POLLED =
             Set.of("java/util/Queue", "java/util/Deque", "java/util/Map", "java/lang/Thread");
+    /** The types on the stack of the elements that the instructions from IASTORE to SASTORE write. */
+    private static final List<Type> ELEMENTS = List.of(Type.INT_TYPE, Type.LONG_TYPE, Type.FLOAT_TYPE, Type.DOUBLE_TYPE,
+            Type.getType(Object.class), Type.INT_TYPE, Type.INT_TYPE, Type.INT_TYPE);
 
     private final Handlers handlers;
     private final Classes classes;
@@ -62,21 +65,50 @@ final class PreemptionPoints implements Opcodes {
                 && (isConcurrent(call.owner) || POLLED.contains(call.owner));
     }
 
-    /** Marks locks, sends, operations of concurrent classes, and accesses to fields and collections. */
+    /**
+     * Marks locks, sends, operations of concurrent classes, and accesses to fields and collections. Marks accesses to
+     * arrays only on lines such as {@code count[0]++}, so that loops over arrays keep their speed.
+     */
     void markPreemptions(ClassNode type, MethodNode method) {
         String file = type.sourceFile != null ? type.sourceFile : type.name.substring(type.name.lastIndexOf('/') + 1);
         String place = file.replace(' ', '_') + ":0";
+        boolean usesFirstElement = false;
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof LineNumberNode line) {
                 place = file.replace(' ', '_') + ":" + line.line;
+                usesFirstElement = false;
             } else if (instruction instanceof FieldInsnNode field) {
                 method.instructions.insertBefore(instruction, before(method, field, place));
             } else if (instruction instanceof MethodInsnNode call && !call.name.equals("<init>")) {
                 method.instructions.insertBefore(instruction, before(method, call, place));
             } else if (instruction.getOpcode() == MONITORENTER) {
                 method.instructions.insertBefore(instruction, operation(true, place));
+            } else if (instruction.getOpcode() == ICONST_0) {
+                usesFirstElement |= mayLoadArray(instruction.getPrevious());
+            } else if (usesFirstElement) {
+                method.instructions.insertBefore(instruction, beforeElement(method, instruction.getOpcode(), place));
             }
         }
+    }
+
+    /** Returns true if an instruction loads a variable that may hold an array. A new array is not shared yet. */
+    private static boolean mayLoadArray(AbstractInsnNode instruction) {
+        return instruction instanceof FieldInsnNode field
+                ? field.desc.startsWith("[")
+                : instruction != null && instruction.getOpcode() == ALOAD;
+    }
+
+    /** Returns no code unless the instruction reads or writes an element of an array. */
+    private InsnList beforeElement(MethodNode method, int opcode, String place) {
+        Type array = Type.getType(Object.class);
+        if (opcode >= IALOAD && opcode <= SALOAD) {
+            return Code.withCopies(method, List.of(array, Type.INT_TYPE), 1,
+                    access("[" + ELEMENTS.get(opcode - IALOAD), place));
+        } else if (opcode >= IASTORE && opcode <= SASTORE) {
+            Type element = ELEMENTS.get(opcode - IASTORE);
+            return Code.withCopies(method, List.of(array, Type.INT_TYPE, element), 1, access("[" + element, place));
+        }
+        return Code.of();
     }
 
     private InsnList before(MethodNode method, FieldInsnNode instruction, String place) {
