@@ -1,6 +1,8 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.schedule.Event;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +36,9 @@ record Neighbors(Order failing, Order passing, Event decisive) {
         Predicate<Trial> passes = trial -> trial.passed(test);
         Function<Order, Trial> replay = order -> executor.replay(order, test);
         Order shortest = minimized(failing.order(), fails, replay);
+        if (shortest.deviations().size() > 1) {
+            shortest = withOneLongWait(shortest, stepsOfPreempted(executor, test, shortest), fails, replay);
+        }
         Event decisive = decisive(shortest, passes, replay);
         if (decisive != null || passing == null) {
             return new Neighbors(shortest, decisive == null ? null : without(shortest, decisive), decisive);
@@ -64,13 +69,32 @@ record Neighbors(Order failing, Order passing, Event decisive) {
             }
             chunk = Math.min(kept.size(), chunk > 1 ? (chunk + 1) / 2 : kept.size() < before ? 1 : 0);
         }
-        return kept.size() < 2 ? order.with(kept) : withOneLongWait(order.with(kept), wanted, replay);
+        List<StepId> postponed =
+                kept.stream().filter(Postpone.class::isInstance).map(event -> ((Postpone) event).step()).toList();
+        return kept.size() < 2 ? order.with(kept) : withOneLongWait(order.with(kept), postponed, wanted, replay);
     }
 
-    /** Tries to replace several deviations by a longer form of one of them. */
-    private static Order withOneLongWait(Order order, Predicate<Trial> wanted, Function<Order, Trial> replay) {
-        return order.deviations().stream().filter(Postpone.class::isInstance).limit(MAX_LONG_WAITS)
-                .map(event -> order.with(List.of(new Postpone(((Postpone) event).step(), LONG_WAIT_MICROS))))
+    /**
+     * Returns the steps that the preempted actors of an order take in the fixed order, the last first. A preemption
+     * often matters only because it delays such a step.
+     */
+    private static List<StepId> stepsOfPreempted(TestExecutor executor, String test, Order order) {
+        List<String> owners = order.deviations().stream().filter(Preempt.class::isInstance)
+                .map(event -> ((Preempt) event).owner()).toList();
+        if (owners.isEmpty()) {
+            return List.of();
+        }
+        List<StepId> steps = new ArrayList<>(executor.record(order.with(List.of()), test).steps().stream()
+                .flatMap(step -> step.ids().stream()).filter(step -> owners.contains(step.owner())).toList());
+        Collections.reverse(steps);
+        return steps;
+    }
+
+    /** Tries to replace several deviations by a long wait of one of the given steps. */
+    private static Order withOneLongWait(
+            Order order, List<StepId> steps, Predicate<Trial> wanted, Function<Order, Trial> replay) {
+        return steps.stream().limit(MAX_LONG_WAITS)
+                .map(step -> order.with(List.of(new Postpone(step, LONG_WAIT_MICROS))))
                 .filter(single -> wanted.test(replay.apply(single))).findFirst().orElse(order);
     }
 
