@@ -1,7 +1,6 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.SimulatedTime;
@@ -24,9 +23,11 @@ import java.util.function.IntSupplier;
  * <ul>
  * <li>stalls of single steps. A stall that begins during another is much shorter, so that one actor falls far behind
  *     all others, like the thread of the lowest priority in PCT (Burckhardt et al., ASPLOS 2010);
- * <li>actors that are always a little slow;
- * <li>steps that wait until a timer has fired, and timers that are late;
- * <li>preemptions, mostly at shared memory and after sends;
+ * <li>steps that wait until a timer has fired;
+ * <li>{@link SlowActors}, in place of the first two, whose waits would blur the priorities;
+ * <li>timers that are late;
+ * <li>preemptions, mostly at shared memory and after sends. An actor that is slow or has stalled has a low priority, so
+ *     it tends to lose its turn to the receivers of its messages;
  * <li>a test thread that lets others run after each send.
  * </ul>
  *
@@ -36,19 +37,18 @@ public final class RandomDeviations implements Deviations.Chooser {
     private static final int NANOS_PER_MICRO = 1_000;
 
     /** The shares of the tests that have slow actors, preemptions, and a thread that yields after its sends. */
-    private static final double WITH_SLOW_ACTORS = 0.3;
+    private static final double WITH_SLOW_ACTORS = 0.35;
     private static final double WITH_PREEMPTIONS = 0.8;
     private static final double WITH_YIELDS = 0.75;
 
     /** Each test draws its probabilities from these ranges. */
     private static final LogUniform STALL = new LogUniform(0.12, 0.55);
-    private static final LogUniform SLOW_ACTOR = new LogUniform(0.2, 0.6);
     private static final LogUniform AFTER_TIMER = new LogUniform(0.02, 0.6);
     private static final LogUniform PREEMPTION = new LogUniform(0.2, 0.7);
 
     /** Each test draws its longest stall from this range. Short stalls let a long test have many. */
     private static final LogUniform STALL_MICROS = new LogUniform(500, SimulatedTime.STALL_NANOS / NANOS_PER_MICRO);
-    private static final LogUniform SLOW_MICROS = new LogUniform(20, 500);
+    private static final LogUniform PREEMPTION_MICROS = new LogUniform(20, 500);
     private static final LogUniform MICROS_AFTER_TIMER = new LogUniform(1, 100);
 
     /** The length of a stall within another, as a share of the rest of the other. */
@@ -64,7 +64,7 @@ public final class RandomDeviations implements Deviations.Chooser {
     /** The factor by which a stall makes the next of its actor rarer, and a preemption the next at its place. */
     private static final double DECAY = 0.7;
 
-    /** The number of sends of a test after which its thread no longer yields. */
+    /** The number of sends after which a test's thread no longer yields. Its slow actors together have as many. */
     private static final int MAX_YIELDS = 500;
 
     /** The sum of waits above which further waits become rare. */
@@ -72,6 +72,11 @@ public final class RandomDeviations implements Deviations.Chooser {
 
     /** The share of the time without waits that is subtracted from that sum. */
     private static final double RECOVERY = 0.1;
+
+    /** The reasons for which running code stops. They decide how long it waits. */
+    private enum Stop {
+        TEST_YIELDS, SLOW_ACTOR_YIELDS, PREEMPTED
+    }
 
     private final World world;
     private final long seed;
@@ -84,16 +89,18 @@ public final class RandomDeviations implements Deviations.Chooser {
     private final BitSet ofApplication = new BitSet();
     private int drawnFor = -1;
     private Rng rng;
-    private long priorities;
     private double stall;
     private double longestMicros;
-    private double slowActor;
     private double afterTimer;
     private double preemption;
     private int yields;
+    private int slowYields;
 
-    /** True if the next resumption is that of a thread that only yields. */
-    private boolean yielding;
+    /** Null if the test has stalls instead. */
+    private SlowActors slowActors;
+
+    /** The reason for the next resumption. */
+    private Stop stop = Stop.PREEMPTED;
 
     private long stallEndNanos;
     private double waitedNanos;
@@ -113,13 +120,14 @@ public final class RandomDeviations implements Deviations.Chooser {
         if (drawnFor != test.getAsInt()) {
             drawnFor = test.getAsInt();
             rng = Rng.ofExecution(seed, drawnFor);
-            priorities = rng.nextLong();
             stall = STALL.next(rng);
             longestMicros = STALL_MICROS.next(rng);
-            slowActor = rng.chance(WITH_SLOW_ACTORS) ? SLOW_ACTOR.next(rng) : 0;
+            slowActors = rng.chance(WITH_SLOW_ACTORS) ? new SlowActors(rng) : null;
             afterTimer = AFTER_TIMER.next(rng);
             preemption = rng.chance(WITH_PREEMPTIONS) ? PREEMPTION.next(rng) : 0;
             yields = rng.chance(WITH_YIELDS) ? MAX_YIELDS : 0;
+            slowYields = MAX_YIELDS;
+            stop = Stop.PREEMPTED;
             stallEndNanos = 0;
             waitedNanos = 0;
             waitsUntilNanos = world.nowNanos();
@@ -139,10 +147,17 @@ public final class RandomDeviations implements Deviations.Chooser {
 
     private double wantedMicros(Pending pending) {
         if (pending instanceof Resumption) {
-            return yielding ? 0 : SLOW_MICROS.next(rng);
+            return switch (stop) {
+                case TEST_YIELDS -> 0;
+                case SLOW_ACTOR_YIELDS -> slowActors.nextWaitMicros(pending.receiver().name());
+                case PREEMPTED -> PREEMPTION_MICROS.next(rng);
+            };
         }
         // The futures of an actor run independently of its mailbox, so they count as another actor.
         String actor = pending.receiver().name() + (pending.label().equals(Task.FUTURE) ? " Future" : "");
+        if (slowActors != null) {
+            return slowActors.nextWaitMicros(actor);
+        }
         boolean routine = pending.isInternal() || pending.label().equals(Deviations.RESUME);
         Pending cause = world.port().handled();
         boolean followsApplication = !routine || cause != null && ofApplication.get((int) cause.serial());
@@ -154,8 +169,7 @@ public final class RandomDeviations implements Deviations.Chooser {
         if (untilTimer <= SimulatedTime.STALL_NANOS && rng.chance(afterTimer)) {
             return (double) untilTimer / NANOS_PER_MICRO + MICROS_AFTER_TIMER.next(rng);
         }
-        Rng priority = Rng.ofExecution(priorities, actor.hashCode());
-        return priority.chance(slowActor) ? SLOW_MICROS.next(priority) * (0.5 + rng.nextDouble()) : 0;
+        return 0;
     }
 
     /** @param background true for a step that has nothing to do with the test, whose stall must not shorten others */
@@ -203,19 +217,32 @@ public final class RandomDeviations implements Deviations.Chooser {
     @Override
     public boolean preempts(String place, boolean shared) {
         drawMix();
+        stop = Stop.PREEMPTED;
         if (place.equals(Deviations.AFTER_SEND)) {
-            Endpoint running = world.port().running();
-            yielding = TestProgram.isTestThread(running.name()) && !world.ready().isEmpty() && yields-- > 0;
-            Pending handled = world.port().handled();
-            double factor = handled == null || !ofApplication.get((int) handled.serial())
-                    ? LIBRARY_FACTOR * UNSHARED_FACTOR
-                    : handled.isInternal() ? LIBRARY_FACTOR : EFFECT_FACTOR;
-            return yielding || preempts(running.name() + " " + place, factor);
+            return preemptsAfterSend(world.port().running().name());
         }
         boolean afterEffect = world.history().size() != created && world.history().createdInStep() > 0;
         created = world.history().size();
-        yielding = false;
         return preempts(place, afterEffect || shared ? 1 : UNSHARED_FACTOR);
+    }
+
+    private boolean preemptsAfterSend(String sender) {
+        boolean othersAreReady = !world.ready().isEmpty();
+        if (othersAreReady && TestProgram.isTestThread(sender) && yields-- > 0) {
+            stop = Stop.TEST_YIELDS;
+            return true;
+        } else if (slowActors != null) {
+            stop = Stop.SLOW_ACTOR_YIELDS;
+            return othersAreReady && !TestProgram.isTestThread(sender) && slowActors.contains(sender)
+                    && slowYields-- > 0;
+        }
+        boolean hasStalled = decays.containsKey(sender);
+        Pending handled = world.port().handled();
+        double factor = handled == null || !ofApplication.get((int) handled.serial())
+                ? LIBRARY_FACTOR * UNSHARED_FACTOR
+                : handled.isInternal() ? LIBRARY_FACTOR : EFFECT_FACTOR;
+        return othersAreReady && hasStalled && strikes(sender + " yields", 1)
+                || preempts(sender + " " + Deviations.AFTER_SEND, factor);
     }
 
     private boolean preempts(String key, double factor) {
