@@ -188,12 +188,29 @@ final class ClassSearch {
                 Trial trial = executor.replay(Order.of(kept), test);
                 if (trial.tests().contains(test) || trial.passed(test)) {
                     tally(test).addKept(test, trial);
+                    if (trial.passed(test) && options.plan().executions() > 0
+                            && options.known().lists(subject.className() + "#" + test)) {
+                        confirmFix(test, trial.order().selection());
+                    }
                 } else if (trial.tests().contains(TestProgress.FIXTURE)) {
                     tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
                 } else if (options.plan().executions() == 0) {
                     throw new UsageException("the schedule is about the test '" + test + "', which "
                             + subject.className() + " does not have; correct its target");
                 }
+            }
+        }
+    }
+
+    /** Looks for another failing order of a known test. Its saved order also passes if the code has only moved. */
+    private void confirmFix(String test, TestSelection tests) {
+        Set<String> variables = Set.of();
+        for (int i = 0; i < OrderPlan.EXECUTIONS && tally(test).failing == null && !stopped.getAsBoolean(); i++) {
+            Trial trial =
+                    executor.search(fixed(tests), test, new NumberedExecution(options.plan().seed(), i), variables);
+            variables = i == 0 ? trial.shared() : variables;
+            if (trial.failed(test)) {
+                tally(test).addKept(test, trial);
             }
         }
     }

@@ -103,6 +103,10 @@ final class ClassVerdicts {
             return of(test, Kind.FIXED, tally, "passes in its saved order now; remove it from " + known.file(),
                     List.of());
         }
+        if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
+            return of(test, Kind.PASSED, tally, "", List.of("the schedule no longer fits: the code has not reached "
+                    + tally.passing.unreached().place() + " as it did; search again to confirm a fix"));
+        }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
                 denial == null ? List.of() : List.of("refused: " + inWordsOfTest(denial)));

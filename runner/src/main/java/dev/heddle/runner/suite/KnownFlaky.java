@@ -29,7 +29,7 @@ public record KnownFlaky(Path file, SortedMap<String, String> orders, boolean gr
     private static final String INDENT = "    ";
     private static final String HEADING = """
             # Flaky tests that do not fail the build, each with an order in which it fails.
-            # Heddle reports a test as fixed once that order passes.
+            # Heddle reports a test as fixed once that order and further ones pass.
             """;
 
     /**
@@ -100,7 +100,7 @@ public record KnownFlaky(Path file, SortedMap<String, String> orders, boolean gr
                 }
             }
             if (updated.isEmpty() && !Files.exists(file)) {
-                return "no test is flaky, so " + file + " was not written";
+                return "no flaky test was found, so " + file + " was not written";
             }
             StringBuilder text = new StringBuilder(HEADING);
             updated.forEach((name, order) -> text.append("\n").append(name).append("\n")

@@ -177,7 +177,8 @@ final class TestExecutor implements AutoCloseable {
                 history.steps() - stepsBefore,
                 31 * sequence[0] + chosen.stream().filter(Preempt.class::isInstance).toList().hashCode(),
                 // The code of an abandoned execution may still be running.
-                opened == own ? Set.copyOf(coordinator.world().preemptions().sharedVariables()) : Set.of());
+                opened == own ? Set.copyOf(coordinator.world().preemptions().sharedVariables()) : Set.of(),
+                opened == own ? coordinator.world().preemptions().unreached() : null);
     }
 
     private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
@@ -16,10 +17,11 @@ import java.util.Set;
  * @param steps the number of steps that the execution took
  * @param fingerprint a hash of the sequence of the steps, and of the places of preemptions
  * @param shared the variables that several threads are known to touch
+ * @param unreached a preemption of the order whose place the code has not reached, or null
  */
 record Trial(
         Order order, TestProgress progress, Map<String, TestFailure> failures, long steps, long fingerprint,
-        Set<String> shared) {
+        Set<String> shared, Preempt unreached) {
     /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
         TestResult result = progress.result(test);

@@ -35,7 +35,7 @@ class TestTallyTest {
             }
         }
         progress.ended(true);
-        return new Trial(null, progress, failures, 0, 0, Set.of());
+        return new Trial(null, progress, failures, 0, 0, Set.of(), null);
     }
 
     private static Trial trial(Status status) {
@@ -114,14 +114,15 @@ class TestTallyTest {
     void theFixturePassesOnlyIfAllTestsHaveRun() {
         assertTrue(trial(Status.PASSED).passed(TestProgress.FIXTURE));
         assertFalse(trial(Status.PASSED).passed("unknown"));
-        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, Set.of()).passed(TestProgress.FIXTURE));
+        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, Set.of(), null)
+                .passed(TestProgress.FIXTURE));
     }
 
     @Test
     void twoFailuresAreAlikeIfTheyHaveTheSameTypeAndPlace() {
         Trial failing = trial(Status.FAILED);
         Trial other = new Trial(
-                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0, Set.of());
+                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0, Set.of(), null);
 
         assertTrue(trial(Status.FAILED).failedAs(failing, TEST));
         assertFalse(other.failedAs(failing, TEST));

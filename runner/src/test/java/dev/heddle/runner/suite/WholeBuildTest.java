@@ -192,6 +192,16 @@ class WholeBuildTest {
     }
 
     @Test
+    void aKnownTestWhoseOrderNoLongerFitsIsNotFixed() throws IOException {
+        KnownFlaky growing = KnownFlaky.read(folder, true);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
+        Files.writeString(growing.file(), Files.readString(growing.file()).replace("Thread-", "Renamed-"));
+
+        assertEquals(Kind.KNOWN, run("Mixed", new OrderPlan(1, null, 1, OrderPlan.UNTIMED),
+                KnownFlaky.read(folder, false), 1).get(FLAKY).outcome());
+    }
+
+    @Test
     void aKnownTestThatAlwaysFailsStillFails() throws IOException {
         Files.writeString(folder.resolve("known-flaky.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
 
