@@ -44,7 +44,7 @@ final class MergeCommand extends Subcommand {
             return mergeTests(ofTests);
         } else if (files.isEmpty()) {
             throw new UsageException("there is no result of 'fuzz --share' or 'test' in " + folders.get(0)
-                    + "; give the folders that were passed to --out");
+                    + "; give the folders that were passed to --out, or target/heddle/test of each module");
         }
         List<String> arguments = new ArrayList<>(List.of("fuzz"));
         arguments.addAll(PartFile.read(files.get(0)).arguments());

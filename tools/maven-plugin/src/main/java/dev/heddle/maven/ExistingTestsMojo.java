@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,6 +44,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private static final Pattern NOT_REPLAYED =
             Pattern.compile("(?i)(heddle|maven|aether|style)\\..*|(it\\.)?test|.*(password|secret|token|key).*");
 
+    private static final Pattern TEST_CLASS = Pattern.compile("(?m)^target: test:([^#\\s]+)");
     private static final Pattern SOURCE = Pattern.compile(".*\\.(java|scala|kt|groovy)");
 
     @Inject
@@ -91,6 +93,10 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         // Plugins such as JaCoCo's set their properties in the copy of the project that has compiled the tests.
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
         List<ResultJson> results = new ArrayList<>();
+        Path root = Path.of(session().getExecutionRootDirectory());
+        if (schedule != null && modules().size() > 1 && Files.exists(root.resolve(schedule))) {
+            schedule = root.resolve(schedule).normalize().toString();
+        }
         if (schedule != null && !isOfThisModule(Path.of(schedule))) {
             getLog().info("the schedule belongs to another module");
         } else {
@@ -212,11 +218,18 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 + " -Dheddle.schedule=";
     }
 
-    /** Returns true if a schedule is in this module. A file in no module counts for all, so that it is reported. */
-    private boolean isOfThisModule(Path file) {
-        return modules().stream().map(module -> module.getBasedir().toPath())
+    /**
+     * Returns true if a schedule is in this module, or is in no module and names a class of this one. A missing file
+     * counts for all modules, so that it is reported.
+     */
+    private boolean isOfThisModule(Path file) throws IOException {
+        Matcher target = TEST_CLASS.matcher(Files.isRegularFile(file) ? Files.readString(file) : "");
+        boolean hasClass = !target.find() || modules().size() == 1 || Files.exists(
+                Path.of(project().getBuild().getTestOutputDirectory(), target.group(1).replace('.', '/') + ".class"));
+        return modules().stream().filter(module -> !module.getPackaging().equals("pom"))
+                .map(module -> module.getBasedir().toPath())
                 .filter(folder -> folder.resolve(file).startsWith(folder) && Files.exists(folder.resolve(file)))
-                .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(true);
+                .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(hasClass);
     }
 
     private static void requirePassed(ResultJson result) throws MojoFailureException {
