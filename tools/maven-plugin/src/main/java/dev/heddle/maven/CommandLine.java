@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +45,10 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
     /** The prefix of the lines of a result that are shown as soon as they are known. */
     private static final String RESULT = "result: ";
 
+    /** The exit code after Ctrl-C, and the time that Heddle then has to report. */
+    private static final int INTERRUPTED = 130;
+    private static final int REPORTING_SECONDS = 5;
+
     /**
      * The surroundings of a JVM.
      *
@@ -74,6 +80,10 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         Path output = Files.createTempFile("heddle-", ".json");
         try {
             Process process = builder(arguments).redirectOutput(output.toFile()).start();
+            CompletableFuture<Void> logged = new CompletableFuture<>();
+            // Ctrl-C reaches both JVMs. Without this hook, Maven would end before Heddle has reported its finds.
+            Runtime.getRuntime().addShutdownHook(
+                    new Thread(() -> logged.completeOnTimeout(null, REPORTING_SECONDS, TimeUnit.SECONDS).join()));
             try {
                 process.getOutputStream().close();
                 List<String> messages = logUntilMessage(process.errorReader().lines().iterator());
@@ -86,8 +96,12 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
                 }
                 ResultJson json = ResultJson.parse(text);
                 unreported(messages, json.text("message")).forEach(log);
+                if (exit == INTERRUPTED) {
+                    log.accept(json.text("message"));
+                }
                 return json;
             } finally {
+                logged.complete(null);
                 process.destroy();
             }
         } finally {
