@@ -1,9 +1,9 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.fuzz.Watchdog;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,12 +32,18 @@ final class Spinning {
      * the application may poll forever.
      */
     private static final int LIMIT_FACTOR = 6;
-    private static final int VISITS_IN_LOOP = 5;
+    /** A thread is in a loop if this many samples in a row show stacks that it has had before. */
+    private static final int REPEATS_IN_LOOP = 12;
+
+    /** The number of samples after which any work counts as a loop, such as a recursive search with a deadline. */
+    private static final int MAX_SAMPLES = 2_000;
 
     private final SimulatedThread thread;
 
-    /** The number of times that each stack was seen when a pause was due. */
-    private final Map<List<String>, Integer> places = new HashMap<>();
+    /** The stacks that were sampled when a pause was due. */
+    private final Set<List<String>> stacks = new HashSet<>();
+    private int samples;
+    private int repeats;
 
     /** The charges since the last pause, and the sum at which the next pause is due. */
     private long owedNanos;
@@ -63,7 +69,9 @@ final class Spinning {
     void reset() {
         owedNanos = 0;
         dueNanos = FIRST_PAUSE_NANOS;
-        places.clear();
+        stacks.clear();
+        samples = 0;
+        repeats = 0;
         pausedNanos = 0;
         waitedNanos = 0;
         polls = 0;
@@ -124,12 +132,17 @@ final class Spinning {
     }
 
     /**
-     * Returns true if the thread has had the same stack several times when a pause was due. Long work without a loop,
-     * such as the start of Spring, must not pause, because its number of polls depends on what the JDK has cached.
+     * Samples the stack, and returns true if the thread has stopped reaching new places. Other long work, such as the
+     * start of Spring, must not pause, because its number of polls depends on what the JDK has cached.
      */
     private boolean isInLoop() {
-        return thread.carrier.outside(() -> places.merge(Frames.ofApplication(Thread.currentThread()), 1, Integer::sum))
-                >= VISITS_IN_LOOP;
+        if (samples == MAX_SAMPLES) {
+            return true;
+        }
+        samples++;
+        boolean isNew = thread.carrier.outside(() -> stacks.add(Frames.ofApplication(Thread.currentThread())));
+        repeats = isNew ? 0 : repeats + 1;
+        return repeats >= REPEATS_IN_LOOP;
     }
 
     private long nextPause(long shortestNanos) {

@@ -275,7 +275,13 @@ class WaitingTest {
     void longWorkWithoutALoopDoesNotPause() {
         assertEquals("0", story(() -> {
             long startMillis = System.currentTimeMillis();
-            countLeaves(18, new AtomicLong());
+            AtomicLong leaves = new AtomicLong();
+            for (int depth = 14; depth < 20; depth++) {
+                countLeaves(depth, leaves);
+                for (int i = 0; i < 30_000; i++) {
+                    leaves.incrementAndGet();
+                }
+            }
             note(System.currentTimeMillis() - startMillis);
         }));
     }
