@@ -49,6 +49,7 @@ public final class Probe {
     /** The jars of the frameworks that have been asked to run tests. Surefire adds those that a project lacks. */
     private static final Set<String> FRAMEWORK_JARS = new LinkedHashSet<>();
     private static Path result;
+    private static boolean failed;
 
     private Probe() {}
 
@@ -115,10 +116,10 @@ public final class Probe {
             hook.collect(receiver, argument, TESTS);
         } catch (Throwable e) {
             // A framework would catch the exception, and its tests would be left out without a word.
-            System.err.println("Heddle cannot list the tests of this test framework; please report this: " + e);
-            Runtime.getRuntime().halt(1);
+            failed = true;
+            TestLaunch.writeFailure("Heddle cannot list the tests of this framework; please report this: " + e, result);
         }
-        if (hook.runsTests) {
+        if (hook.runsTests && !failed) {
             Stream.of(receiver, argument).map(value -> value.getClass().getProtectionDomain().getCodeSource())
                     .filter(source -> source != null && source.getLocation() != null)
                     .forEach(source -> FRAMEWORK_JARS
