@@ -18,7 +18,7 @@ final class Initialization {
     Throwable failure;
     /** True if the initializer has read a clock, a property, random bits or other static state, or started a thread. */
     boolean dependsOnProcess;
-    private final HashSequence hashes = new HashSequence();
+    private final IdentityHashes.Sequence hashes = new IdentityHashes.Sequence();
     private final long nameHash;
     private long draws;
 

@@ -43,4 +43,11 @@ public class NamedTask extends Task {
     protected final String describe() {
         return text;
     }
+
+    /** The first step of a thread of the application. Only its type tells it from the start of an actor. */
+    public static final class ThreadStart extends NamedTask {
+        ThreadStart(Endpoint thread) {
+            super(thread, "start", false);
+        }
+    }
 }

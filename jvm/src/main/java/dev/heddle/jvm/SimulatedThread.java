@@ -144,7 +144,7 @@ public final class SimulatedThread {
         String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
         owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
         process.jvm.becomesConcurrent();
-        process.jvm.port.ready(new ThreadStart(owner), this::resume);
+        process.jvm.port.ready(new NamedTask.ThreadStart(owner), this::resume);
     }
 
     /** Hands the current step to a new main thread, which works for its node. */

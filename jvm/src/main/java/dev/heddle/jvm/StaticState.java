@@ -18,12 +18,12 @@ public final class StaticState {
     final StaticState defined;
     final Map<ClassStatics, Initialization> classes = new HashMap<>();
     /** The identity hashes of the application's objects. */
-    final HashSequence hashes = new HashSequence();
+    final IdentityHashes.Sequence hashes = new IdentityHashes.Sequence();
     /**
      * The identity hashes that observers and the background process ask for. They are separate, so that they do not
      * change {@link #hashes}.
      */
-    final HashSequence otherHashes = new HashSequence();
+    final IdentityHashes.Sequence otherHashes = new IdentityHashes.Sequence();
     /** True if several nodes use this state. */
     final boolean shared;
     private final Region region;

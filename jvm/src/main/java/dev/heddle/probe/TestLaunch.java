@@ -30,8 +30,9 @@ public record TestLaunch(
         Properties values = new Properties();
         values.putAll(Map.of("javaHome", javaHome, "folder", folder));
         Map.of("flags", flags, "variables", List.copyOf(environment.keySet()), "classPath", classPath, "tests", tests,
-                "unsupported", unsupported).forEach((name, list) -> IntStream.range(0, list.size())
-                        .forEach(i -> values.put(name + "." + i, list.get(i))));
+                "unsupported", unsupported).forEach(
+                        (name, list) -> IntStream.range(0, list.size())
+                                .forEach(i -> values.put(name + "." + i, list.get(i))));
         environment.forEach((name, value) -> values.put("environment." + name, value));
         store(values, file);
     }

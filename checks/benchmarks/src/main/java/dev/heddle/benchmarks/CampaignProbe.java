@@ -11,7 +11,7 @@ import dev.heddle.harness.strategy.Strategies;
 import java.util.stream.Collectors;
 
 /** A probe that counts the deliveries of a whole campaign on the Raft. */
-final class CampaignProbe implements Probe {
+final class CampaignProbe implements RateProbe {
     private final int jobs;
     private long seed;
 

@@ -16,7 +16,7 @@ import java.util.Map;
  * A probe that runs executions like a single-worker campaign: it records events and checks all invariants after each
  * delivery.
  */
-final class ExecutionProbe implements Probe, AutoCloseable {
+final class ExecutionProbe implements RateProbe, AutoCloseable {
     private static final long SEED = 1;
 
     private final Coordinator coordinator;
@@ -43,7 +43,7 @@ final class ExecutionProbe implements Probe, AutoCloseable {
 
     @Override
     public long work(long nanos) {
-        return Probe.repeat(nanos, this::one);
+        return RateProbe.repeat(nanos, this::one);
     }
 
     /** Runs one execution and returns the units of work completed. */

@@ -10,7 +10,7 @@ import scala.concurrent.BlockContext;
 import scala.concurrent.CanAwait;
 
 /** A probe that runs the ring on plain Akka, on the calling thread. Its rate is an upper bound for Heddle's. */
-final class PlainRing implements Probe {
+final class PlainRing implements RateProbe {
     private static final String CONFIG = String.join("\n",
             "akka.loglevel = OFF",
             "akka.stdout-loglevel = OFF",

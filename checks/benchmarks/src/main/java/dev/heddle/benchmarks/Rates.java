@@ -15,10 +15,10 @@ final class Rates {
     private static final int ROUNDS = 5;
     private static final long MIN_SLICE_NANOS = 1_000_000;
 
-    private final Map<String, Probe> probes = new LinkedHashMap<>();
+    private final Map<String, RateProbe> probes = new LinkedHashMap<>();
     private final Map<String, List<Double>> rates = new LinkedHashMap<>();
 
-    void add(String name, Probe probe) {
+    void add(String name, RateProbe probe) {
         probes.put(name, probe);
         rates.put(name, new ArrayList<>());
     }
@@ -30,7 +30,7 @@ final class Rates {
     void measureUntil(long endNanos) {
         int slices = (WARM_UPS + ROUNDS) * probes.size();
         for (int round = 0; round < WARM_UPS + ROUNDS; round++) {
-            for (Map.Entry<String, Probe> probe : probes.entrySet()) {
+            for (Map.Entry<String, RateProbe> probe : probes.entrySet()) {
                 long start = WallClock.nanos();
                 long done = probe.getValue().work(Math.max(MIN_SLICE_NANOS, (endNanos - start) / slices--));
                 double seconds = (WallClock.nanos() - start) / 1e9;

@@ -36,7 +36,7 @@ enum Throughput {
         this.unit = unit;
     }
 
-    Probe probe() {
+    RateProbe probe() {
         RunOptions options = RunOptions.on(NetworkKind.FIFO);
         return switch (this) {
             case PLAIN -> new PlainRing(NODES);
@@ -51,7 +51,7 @@ enum Throughput {
     }
 
     /** Returns a probe that repeatedly replays one short schedule in strict mode, as a minimizer does. */
-    private static Probe replays(Target target, RunOptions options, int deliveries) {
+    private static RateProbe replays(Target target, RunOptions options, int deliveries) {
         Schedule schedule;
         try (ExecutionProbe original =
                 new ExecutionProbe(target, options.withMaxDeliveries(deliveries), Unit.DELIVERIES)) {
@@ -61,7 +61,7 @@ enum Throughput {
             schedule = new Schedule(Header.of("raft", NODES, original.lastSeed()), original.lastEvents());
         }
         Replayer replayer = new Replayer(target, target.invariants(), options);
-        return nanos -> Probe.repeat(nanos, () -> {
+        return nanos -> RateProbe.repeat(nanos, () -> {
             Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
             if (!(outcome instanceof Outcome.Passed)) {
                 throw new IllegalStateException("the benchmark's own schedule does not replay: " + outcome);

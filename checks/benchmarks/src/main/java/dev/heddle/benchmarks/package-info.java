@@ -1,5 +1,5 @@
 /**
- * Benchmarks of the engine, for developers. Each is a {@link dev.heddle.benchmarks.Probe}. The probes take turns within
- * one process, so their ratios stay meaningful even if the machine's speed varies.
+ * Benchmarks of the engine, for developers. Each is a {@link dev.heddle.benchmarks.RateProbe}. The probes take turns
+ * within one process, so their ratios stay meaningful even if the machine's speed varies.
  */
 package dev.heddle.benchmarks;

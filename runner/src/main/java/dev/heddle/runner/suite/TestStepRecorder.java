@@ -8,7 +8,7 @@ import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.ThreadStart;
+import dev.heddle.jvm.NamedTask;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,7 +53,7 @@ final class TestStepRecorder implements StepListener {
     }
 
     private TestStep.Role role(Pending pending) {
-        if (pending instanceof ThreadStart) {
+        if (pending instanceof NamedTask.ThreadStart) {
             threads.add(pending.receiver().name());
             return TestStep.Role.THREAD_START;
         }

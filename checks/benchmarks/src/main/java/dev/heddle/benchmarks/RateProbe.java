@@ -4,7 +4,7 @@ import dev.heddle.harness.fuzz.WallClock;
 import java.util.function.LongSupplier;
 
 /** A workload whose throughput is measured. Its actor systems end with the process. */
-interface Probe {
+interface RateProbe {
     /** Runs for about {@code nanos} nanoseconds and returns the units of work completed. */
     long work(long nanos);
 
