@@ -70,7 +70,7 @@ class MergeCommandTest {
     @Test
     void invalidInputIsRejected() throws IOException {
         Path shares = Files.createDirectories(folder.resolve("shares"));
-        assertRefused("there is no result of 'fuzz --share' in " + shares);
+        assertRefused("there is no result of 'fuzz --share' or 'test' in " + shares);
         Files.writeString(shares.resolve("part-1-of-2.txt"), "part\tx");
         assertRefused("part-1-of-2.txt is damaged, or was not written by 'fuzz --share'");
         assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--share", "3/2").err()
