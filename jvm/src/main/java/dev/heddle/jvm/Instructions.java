@@ -8,6 +8,7 @@ import java.lang.invoke.ConstantCallSite;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -33,6 +34,10 @@ public final class Instructions {
         }
         SimulatedThread thread = carrier.running;
         if (thread != null) {
+            if (lock instanceof Collection) {
+                // The caller of a synchronized collection sees only a List or a Set, so it has no poll of its own.
+                thread.spinning.spend(Spinning.POLL_NANOS);
+            }
             thread.process.jvm.locks.enter(thread, lock);
             IdentityHashes.beforeLocking(lock);
         } else if (carrier.jvm.locks.holder(lock) != null) {

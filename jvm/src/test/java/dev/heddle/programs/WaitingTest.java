@@ -16,7 +16,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -293,5 +295,31 @@ class WaitingTest {
             countLeaves(depth - 1, leaves);
             countLeaves(depth - 1, leaves);
         }
+    }
+
+    @Test
+    void aLoopThatPollsUnderALockLetsTimePass() {
+        assertEquals("list at 1s\nblock at 2s", story(() -> {
+            List<String> lines = Collections.synchronizedList(new ArrayList<>());
+            StringBuilder text = new StringBuilder();
+            start("writer", () -> {
+                Thread.sleep(1_000);
+                lines.add("line");
+                Thread.sleep(1_000);
+                synchronized (text) {
+                    text.append("line");
+                }
+            });
+            while (lines.isEmpty()) {
+                continue;
+            }
+            noteTime("list");
+            for (boolean empty = true; empty;) {
+                synchronized (text) {
+                    empty = text.isEmpty();
+                }
+            }
+            noteTime("block");
+        }));
     }
 }

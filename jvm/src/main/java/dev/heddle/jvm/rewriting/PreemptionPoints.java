@@ -61,7 +61,7 @@ final class PreemptionPoints implements Opcodes {
             Classes.Declared field = classes.field(read);
             return field != null ? field.is(ACC_VOLATILE) : isCaptured(read) && read.owner.contains("Volatile");
         }
-        return instruction instanceof MethodInsnNode call && isVirtual(call)
+        return instruction.getOpcode() == MONITORENTER || instruction instanceof MethodInsnNode call && isVirtual(call)
                 && (isConcurrent(call.owner) || POLLED.contains(call.owner));
     }
 
