@@ -3,7 +3,7 @@ package dev.heddle.api;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.api.internal.reflection.Scala;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.SimulatedThread;
@@ -70,7 +70,7 @@ public final class StandIn<T> implements Service<T> {
         SimulatedThread caller = SimulatedThread.current();
         if (caller != null && caller.owner() != null && !caller.owner().node().up()) {
             // The code of a crashed node is being unwound, and must have no effect.
-            throw new PowerLoss();
+            throw new ProcessEnded();
         } else if (context == null) {
             throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
         }

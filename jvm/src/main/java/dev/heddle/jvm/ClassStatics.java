@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.Memory;
@@ -243,7 +243,7 @@ final class ClassStatics {
                 carrier.initialization = own;
             }
             initializer.invokeExact();
-        } catch (PowerLoss crash) {
+        } catch (ProcessEnded crash) {
             state.classes.remove(this);
             throw crash;
         } catch (Throwable thrown) {

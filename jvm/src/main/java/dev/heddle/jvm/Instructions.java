@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.invoke.CallSite;
@@ -123,7 +123,7 @@ public final class Instructions {
 
     /** Called before a {@code catch} or {@code finally} block, which must not run if its node has crashed. */
     public static void caught(Throwable thrown) {
-        if (thrown instanceof PowerLoss crash) {
+        if (thrown instanceof ProcessEnded crash) {
             throw crash;
         }
         SimulatedThread thread = SimulatedThread.current();
@@ -142,7 +142,7 @@ public final class Instructions {
     private static void endIfAborted() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.process.jvm.world.threads().isAborted()) {
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 

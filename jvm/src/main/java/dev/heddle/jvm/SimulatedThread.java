@@ -5,7 +5,7 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Failure;
@@ -218,7 +218,7 @@ public final class SimulatedThread {
                     (culprit == null ? name : culprit.name()) + " ran out of memory (" + thrown.getMessage() + ")",
                     "use less memory in the handler, or give the JVM more, as with HEDDLE_JAVA_OPTIONS=-Xmx4g",
                     thrown));
-        } else if (!(thrown instanceof PowerLoss) && culprit != null && process.isAlive()) {
+        } else if (!(thrown instanceof ProcessEnded) && culprit != null && process.isAlive()) {
             port.failed(new Failure(culprit.node().index(), culprit.name(), thrown));
         }
     }
@@ -246,7 +246,7 @@ public final class SimulatedThread {
             }
             process.jvm.port.uncontrolled(behavior);
         }
-        return new PowerLoss();
+        return new ProcessEnded();
     }
 
     // ---- waiting ----
@@ -394,7 +394,7 @@ public final class SimulatedThread {
 
     private void requireAlive() {
         if (!process.isAlive()) {
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 }

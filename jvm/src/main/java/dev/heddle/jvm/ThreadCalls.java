@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -31,7 +31,7 @@ public final class ThreadCalls {
         } else if (carrier.running.process.node() == null) {
             throw Carrier.refusal("started a thread for all nodes", "start it in an actor, or use a cluster");
         } else if (!carrier.running.process.isAlive()) {
-            throw new PowerLoss();
+            throw new ProcessEnded();
         } else {
             carrier.dependsOnProcess();
             new SimulatedThread(carrier.running.process, thread.getName()).start(thread);
@@ -80,7 +80,7 @@ public final class ThreadCalls {
             }
         } catch (HookError error) {
             own.process.jvm.world.threads().fail(error);
-        } catch (PowerLoss crash) {
+        } catch (ProcessEnded crash) {
             // The node has crashed in the handler.
         }
     }

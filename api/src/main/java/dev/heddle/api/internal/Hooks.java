@@ -1,6 +1,6 @@
 package dev.heddle.api.internal;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.jvm.SimulatedProcess;
@@ -13,7 +13,7 @@ public final class Hooks {
     public static <T> T call(String hook, Supplier<T> body) {
         try {
             return body.get();
-        } catch (PowerLoss | HookError known) {
+        } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
             throw HookError.threw(hook, thrown);
@@ -31,7 +31,7 @@ public final class Hooks {
 
     /** Ends the run with an exception that a future would swallow, unless a fault has caused the exception. */
     public static void failUnlessInjected(String hook, Throwable thrown) {
-        if (!(thrown instanceof InjectedException || thrown instanceof PowerLoss)) {
+        if (!(thrown instanceof InjectedException || thrown instanceof ProcessEnded)) {
             SimulatedProcess.current().jvm()
                     .fail(thrown instanceof HookError known ? known : HookError.threw(hook, thrown));
         }

@@ -1,6 +1,6 @@
 package dev.heddle.harness.delivery;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.world.Port;
 
 /**
@@ -95,7 +95,7 @@ public final class Deliveries {
             } else {
                 turn.run();
             }
-        } catch (PowerLoss end) {
+        } catch (ProcessEnded end) {
             // The node has crashed in its handler, or the handler would never have returned.
         }
         context.end();

@@ -1,6 +1,6 @@
 package dev.heddle.harness.delivery;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.schedule.Timing;
 import java.util.ArrayDeque;
@@ -164,7 +164,7 @@ public final class PendingEvents {
             UncontrolledBehavior endless = UncontrolledBehavior.endless(pending.text(), MAX_CREATED_PER_STEP);
             failures.uncontrolled(endless);
             // Throw an error, because the looping handler might catch an exception.
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
         pending.serial = history.size();
         pending.cause = context.handled();

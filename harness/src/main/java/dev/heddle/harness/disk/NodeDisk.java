@@ -105,12 +105,12 @@ public final class NodeDisk {
         return hasFiles;
     }
 
-    /** Called after an operation. Throws a {@link PowerLoss} if the node crashes at this point. */
+    /** Called after an operation. Throws a {@link ProcessEnded} if the node crashes at this point. */
     public void done(Operation operation) {
         if (lethal == operation && --operationsLeft == 0) {
             lethal = null;
             loss.run();
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 

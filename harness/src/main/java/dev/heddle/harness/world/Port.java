@@ -12,7 +12,7 @@ import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.delivery.StepContext;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
@@ -205,7 +205,7 @@ public final class Port {
         if (context.deliveriesInStep() > MAX_DELIVERIES_PER_STEP) {
             failures.uncontrolled(UncontrolledBehavior.endlessStash(
                     context.running().name(), MAX_DELIVERIES_PER_STEP, failures.failure()));
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 

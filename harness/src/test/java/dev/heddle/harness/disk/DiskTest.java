@@ -172,7 +172,7 @@ class DiskTest {
         disk.write("a");
         disk.sync();
         disk.write("b");
-        assertThrows(PowerLoss.class, disk::sync);
+        assertThrows(ProcessEnded.class, disk::sync);
         disk.write("mute");
         assertEquals(List.of("a", "b"), disk.records());
         disk.mount();

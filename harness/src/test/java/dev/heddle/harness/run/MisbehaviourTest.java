@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.Boot;
@@ -43,7 +43,7 @@ class MisbehaviourTest {
         ToyTarget target = ToyTarget.of(2, Bug.NONE).withOnStart((world, node) -> {
             try {
                 sendForEver(world.port(), node);
-            } catch (PowerLoss ended) {
+            } catch (ProcessEnded ended) {
                 // An adapter ends the handler here; supervision does not see this error.
             }
         });

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
@@ -129,7 +129,7 @@ class ExecutionThreadsTest {
         Thread thread = new Thread(() -> {
             try {
                 body.run();
-            } catch (PowerLoss crashed) {
+            } catch (ProcessEnded crashed) {
                 bench.log.add("crashed");
             }
             bench.world.threads().leave();

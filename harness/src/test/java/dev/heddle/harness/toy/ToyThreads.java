@@ -4,7 +4,7 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.thread.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public final class ToyThreads {
         });
         world.threads().suspend(code);
         if (!code.owner().node().up()) {
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
@@ -68,7 +68,7 @@ public final class Descriptors {
     private static void requireAlive() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && !thread.process().isAlive()) {
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.ShutdownHooks;
@@ -124,7 +124,7 @@ public final class OutsideCalls {
     private static void endProcess(int status, boolean orderly) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.process().exits(status, orderly)) {
-            throw new PowerLoss();
+            throw new ProcessEnded();
         } else if (Instructions.isSimulated()) {
             throw Carrier.refusal("tried to end the JVM", thread == null
                     ? SAME_PROCESS

@@ -5,7 +5,7 @@ import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.Task;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
@@ -128,7 +128,7 @@ public final class Racy implements Target, TargetSystem, NodeView {
             world.threads().suspend(preempted);
             preempted = null;
             if (!self.node().up()) {
-                throw new PowerLoss();
+                throw new ProcessEnded();
             }
         }
         count = read + 1;

@@ -3,7 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -62,7 +62,7 @@ final class MainThread {
         Object started;
         try {
             started = startApplication();
-        } catch (PowerLoss | HookError known) {
+        } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
             if (host.isStopping() || InjectedException.causes(thrown)) {
@@ -117,7 +117,7 @@ final class MainThread {
             UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
             port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was refused; then its start " + failure,
                     last.remedy(), thrown == null ? last.culprit() : thrown));
-            throw new PowerLoss();
+            throw new ProcessEnded();
         }
     }
 

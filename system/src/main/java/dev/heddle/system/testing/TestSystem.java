@@ -7,7 +7,7 @@ import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Deadlock;
@@ -87,7 +87,7 @@ final class TestSystem implements TargetSystem {
         main = Thread.currentThread();
         try {
             program.run();
-        } catch (PowerLoss | HookError known) {
+        } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
             progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, thrown);

@@ -6,7 +6,7 @@ import akka.actor.ActorInitializationException;
 import akka.actor.ActorKilledException;
 import com.typesafe.config.ConfigException;
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.CauseChain;
@@ -33,7 +33,7 @@ final class FailureReports {
 
     /** Reports an exception that left an actor's code. */
     void threw(ActorIdentity actor, Throwable thrown) {
-        if (isIntentional(thrown) || root(thrown) instanceof PowerLoss) {
+        if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }
         if (port.faultFree() && isInSettings(thrown, actor)) {

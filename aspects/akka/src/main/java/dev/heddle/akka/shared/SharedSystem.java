@@ -19,7 +19,7 @@ import dev.heddle.api.internal.Hooks;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.disk.PowerLoss;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.ObjectText;
@@ -73,7 +73,7 @@ public final class SharedSystem extends ScenarioSystem {
         try {
             return (ActorSystemImpl) jvm.background().call(null,
                     () -> Hooks.call(what, () -> PersistentActors.prepare(ActorSystem.create(NAME, config, loader))));
-        } catch (PowerLoss refused) {
+        } catch (ProcessEnded refused) {
             throw new UncontrolledException(world.uncontrolled());
         }
     }

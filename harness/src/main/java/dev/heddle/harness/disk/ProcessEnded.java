@@ -6,10 +6,10 @@ package dev.heddle.harness.disk;
  * <p>It is a {@link VirtualMachineError} because Scala's {@code NonFatal} does not match those in any version, so
  * supervision never sees it.
  */
-public final class PowerLoss extends VirtualMachineError {
+public final class ProcessEnded extends VirtualMachineError {
     private static final long serialVersionUID = 1;
 
-    public PowerLoss() {
+    public ProcessEnded() {
         super("the node crashed at this point of its handler");
     }
 
