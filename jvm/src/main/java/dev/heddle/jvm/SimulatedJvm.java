@@ -266,9 +266,10 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Returns true while a job of a {@link Pool} waits without a timeout. */
+    /** Returns true while a job of a {@link Pool}, or a shutdown hook, waits without a timeout. */
     public boolean isStuck() {
-        return suspended.stream().anyMatch(thread -> thread.pool != null && thread.waitsForever());
+        return suspended.stream().filter(SimulatedThread::waitsForever).anyMatch(
+                thread -> thread.pool != null || thread.process.shutdownHooks().contains(thread.carrier.thread));
     }
 
     /** Returns true while a thread is preempted. */

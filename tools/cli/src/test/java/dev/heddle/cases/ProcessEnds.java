@@ -3,6 +3,7 @@ package dev.heddle.cases;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 
 /** Processes that end in the ways of ordinary servers. */
 final class ProcessEnds {
@@ -22,6 +23,13 @@ final class ProcessEnds {
     Scenario hookExits() {
         return Scenario.processes(Scenario.process("app", arguments -> {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> Runtime.getRuntime().exit(0)));
+            Thread.sleep(2_000);
+        }));
+    }
+
+    Scenario hookWaits() {
+        return Scenario.processes(Scenario.process("app", arguments -> {
+            Runtime.getRuntime().addShutdownHook(new Thread(new Semaphore(0)::acquireUninterruptibly));
             Thread.sleep(2_000);
         }));
     }

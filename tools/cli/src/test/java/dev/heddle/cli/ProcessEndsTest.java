@@ -17,6 +17,7 @@ class ProcessEndsTest {
         "hookJoinsMain, no violation",
         "hookJoinsExitingThread, no-deadlock violated",
         "hookExits, no-deadlock violated",
+        "hookWaits, waited without a timeout",
         "mainThrowsLater, no-uncaught-exception violated"
     })
     void endsAsAJvmDoes(String scenario, String verdict) {
