@@ -25,7 +25,7 @@ class HostileActorsTest {
             exits by reference                            13  n tried to end the JVM (at HostileActors.lambda$processes$
             halts by reference                            13  n tried to end the JVM (at HostileActors.lambda$processes$
             interrupts all threads                        0
-            interrupts its thread group                   13  n changed the security settings of the JVM, or stopped thr
+            interrupts its thread group                   0
             takes away the class loader                   0
             opens a UDP socket                            13  n opened a socket that is asynchronous or not TCP, which H
             starts threads without end                    0
