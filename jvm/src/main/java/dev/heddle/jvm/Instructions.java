@@ -147,10 +147,19 @@ public final class Instructions {
     }
 
     /** Called before an operation by which a loop may be waiting for another thread. */
-    public static void poll() {
+    public static void poll(int place) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
+            thread.spinning.pass(place);
             thread.spinning.spend(Spinning.POLL_NANOS);
+        }
+    }
+
+    /** Called at a place that shows whether a waiting loop has advanced. */
+    public static void pass(int place) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.spinning.pass(place);
         }
     }
 

@@ -271,7 +271,8 @@ public final class SimulatedThread {
         }
         state = why;
         if (nanos < LONGEST_WAIT_NANOS) {
-            timeout = new WakeUp(this, jvm.port.nowNanos() + Math.max(SHORTEST_WAIT_NANOS, nanos));
+            long waitNanos = spinning.isPausing() ? nanos : Math.max(SHORTEST_WAIT_NANOS, nanos);
+            timeout = new WakeUp(this, jvm.port.nowNanos() + waitNanos);
             jvm.port.arm(timeout);
         }
         suspend();

@@ -23,6 +23,14 @@ final class Spinning {
     private static final long FIRST_PAUSE_NANOS = 500_000;
     private static final long GIVE_WAY_NANOS = 100_000;
 
+    /** The shortest pause of threads that hand work to each other. */
+    private static final long HANDOFF_NANOS = 1_000;
+    /** Such a pause grows by this fraction whenever no work has arrived during it. */
+    private static final int HANDOFF_GROWTH = 16;
+    /** The number of places above which a loop works rather than waits. */
+    private static final int LONGEST_WAITING_LOOP = 10;
+    /** The number of places after a pause within which a loop reacts to a change. */
+    private static final int REACTION = 32;
     /** A pause lasts the time waited so far divided by this number, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
@@ -54,9 +62,17 @@ final class Spinning {
     /** The part of {@link #pausedNanos} since another spinning thread last let this thread advance. */
     private long waitedNanos;
 
-    /** The polls since the thread last gave way, and those of the round before if it ended in a pause, or else -1. */
-    private int polls;
-    private int pollsBeforePause = -1;
+    private long lastPauseNanos;
+    /** The length of the pauses while the thread takes turns with another, or else 0. */
+    private long handoffNanos;
+    /**
+     * The places that the thread has passed before its last pause, just after that pause, and much later. Each is a set
+     * of bits.
+     */
+    private long placesBefore;
+    private long placesAfter;
+    private long placesLater;
+    private int passed;
     private boolean pausing;
 
     /** The thread's number of suspensions after its last pause. */
@@ -74,8 +90,10 @@ final class Spinning {
         repeats = 0;
         pausedNanos = 0;
         waitedNanos = 0;
-        polls = 0;
-        pollsBeforePause = -1;
+        lastPauseNanos = 0;
+        handoffNanos = 0;
+        placesAfter = 0;
+        placesLater = 0;
         suspensions = thread.suspensions;
     }
 
@@ -83,12 +101,21 @@ final class Spinning {
         return pausing;
     }
 
+    /** Records that the thread passes a place of a loop. Only the lowest six bits of its number count. */
+    void pass(int place) {
+        if (2 * owedNanos >= lastPauseNanos) {
+            placesLater |= 1L << place;
+        } else if (passed < REACTION) {
+            passed++;
+            placesAfter |= 1L << place;
+        }
+    }
+
     /** Charges the thread for an operation. */
     void spend(int nanos) {
-        polls++;
         if (canPause() && (owedNanos += nanos) >= dueNanos) {
             owedNanos = 0;
-            if (isInLoop()) {
+            if (handoffNanos > 0 || isInLoop()) {
                 pause(FIRST_PAUSE_NANOS);
             }
         }
@@ -101,26 +128,37 @@ final class Spinning {
     void giveWay(int nanos) {
         if (!canPause()) {
             return;
-        }
-        if (hasTakenTurn()) {
-            waitedNanos = 0;
-        }
-        boolean due = pausedNanos < PRECISION * GIVE_WAY_NANOS || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS);
-        pollsBeforePause = due ? polls : -1;
-        polls = 0;
-        if (due) {
+        } else if (handoffNanos > 0) {
+            spend(POLL_NANOS);
+        } else if (pausedNanos < PRECISION * GIVE_WAY_NANOS || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS)) {
             owedNanos = 0;
             pause(GIVE_WAY_NANOS);
         }
     }
 
+    /** Shortens the pauses of threads that take turns, because each handoff lasts a pause. */
+    private void adaptToHandoffs() {
+        if (hasTakenTurn()) {
+            waitedNanos = 0;
+            handoffNanos = Math.max(HANDOFF_NANOS, Math.min(FIRST_PAUSE_NANOS, lastPauseNanos) / 2);
+        } else {
+            handoffNanos = handoffNanos < FIRST_PAUSE_NANOS ? handoffNanos + handoffNanos / HANDOFF_GROWTH : 0;
+        }
+        placesBefore = placesLater;
+        placesAfter = 0;
+        placesLater = 0;
+        passed = 0;
+    }
+
     /**
-     * Returns true if the loop has taken another path after its pause, while another thread spins too. Such threads
-     * hand work to each other, and each handoff lasts a pause, so their pauses must not grow.
+     * Returns true if the thread has left its loop just after its pause and waits in a loop again, while another thread
+     * spins too.
      */
     private boolean hasTakenTurn() {
-        return pollsBeforePause >= 0 && polls != pollsBeforePause && thread.process.jvm.suspended.stream()
-                .anyMatch(other -> other.process == thread.process && other.spinning.pausing);
+        return placesLater != 0 && Long.bitCount(placesLater) <= LONGEST_WAITING_LOOP
+                && (placesAfter & ~(placesBefore | placesLater)) != 0
+                && thread.process.jvm.suspended.stream()
+                        .anyMatch(other -> other.process == thread.process && other.spinning.pausing);
     }
 
     private boolean canPause() {
@@ -146,7 +184,9 @@ final class Spinning {
     }
 
     private long nextPause(long shortestNanos) {
-        return Math.max(shortestNanos, Math.min(LONGEST_PAUSE_NANOS, waitedNanos / PRECISION));
+        return handoffNanos > 0
+                ? handoffNanos
+                : Math.max(shortestNanos, Math.min(LONGEST_PAUSE_NANOS, waitedNanos / PRECISION));
     }
 
     private void pause(long shortestNanos) {
@@ -159,7 +199,9 @@ final class Spinning {
                             + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
                     true);
         } else if (Frames.canBePreempted(thread)) {
+            adaptToHandoffs();
             long nanos = nextPause(shortestNanos);
+            lastPauseNanos = nanos;
             pausedNanos += nanos;
             waitedNanos += nanos;
             dueNanos = nextPause(FIRST_PAUSE_NANOS);

@@ -42,6 +42,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -271,6 +273,58 @@ class WaitingTest {
                 });
             }
         }));
+    }
+
+    /** The ways in which a thread waits for its turn, and hands the turn on. */
+    private static final class Turns {
+        private final AtomicLong atomic = new AtomicLong();
+        private volatile int visible;
+        private int guarded;
+
+        void byField(int own) {
+            while (visible != own) {
+                // Waits without telling the JVM.
+            }
+            visible = own + 1;
+        }
+
+        void byHint(int own) {
+            while (atomic.get() != own) {
+                Thread.onSpinWait();
+            }
+            atomic.set(own + 1);
+        }
+
+        void byLock(int own) {
+            for (boolean done = false; !done;) {
+                synchronized (this) {
+                    if (guarded == own) {
+                        guarded++;
+                        done = true;
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void aHandoffBetweenSpinningThreadsTakesMicroseconds() {
+        for (var take : List.<ObjIntConsumer<Turns>>of(Turns::byField, Turns::byHint, Turns::byLock)) {
+            for (int players : List.of(2, 3)) {
+                assertEquals("true", story(() -> {
+                    Turns turns = new Turns();
+                    long startMillis = System.currentTimeMillis();
+                    for (Thread player : IntStream.range(0, players).mapToObj(first -> start("player", () -> {
+                        for (int own = first; own < 4_000; own += players) {
+                            take.accept(turns, own);
+                        }
+                    })).toList()) {
+                        player.join();
+                    }
+                    note(System.currentTimeMillis() - startMillis < 30);
+                }));
+            }
+        }
     }
 
     @Test

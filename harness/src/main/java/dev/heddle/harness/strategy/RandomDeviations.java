@@ -70,6 +70,8 @@ public final class RandomDeviations implements Deviations.Chooser {
     /** The sum of waits above which further waits become rare. */
     private static final double TOLERATED_NANOS = 40e6;
 
+    /** The lateness of shorter timers counts towards that sum, because a spinning thread has thousands of them. */
+    private static final long SHORT_TIMER_NANOS = 1_000_000;
     /** The share of the time without waits that is subtracted from that sum. */
     private static final double RECOVERY = 0.1;
 
@@ -139,7 +141,9 @@ public final class RandomDeviations implements Deviations.Chooser {
     public int postponement(Pending pending) {
         drawMix();
         if (pending instanceof Timer timer && timer.armed()) {
-            return rng.chance(stall * LIBRARY_FACTOR) ? (int) (longestMicros * rng.nextDouble()) : 0;
+            int late = rng.chance(stall * LIBRARY_FACTOR) ? (int) (longestMicros * rng.nextDouble()) : 0;
+            boolean addsUp = SimulatedTime.dueNanos(timer) - world.nowNanos() < SHORT_TIMER_NANOS;
+            return late > 0 && addsUp && !isTolerated(late) ? 0 : late;
         }
         int micros = (int) wantedMicros(pending);
         return micros > 0 && isTolerated(micros) ? micros : 0;

@@ -29,6 +29,7 @@ public final class Handlers {
         CAUGHT("caught"),
         REPEAT("repeat"),
         POLL("poll"),
+        PASS("pass"),
         TICK("tick"),
         OPERATION("operation"),
         ACCESS("access");

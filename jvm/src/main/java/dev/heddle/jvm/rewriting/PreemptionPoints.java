@@ -1,7 +1,7 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.SpecialCase;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,8 +12,8 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -41,25 +41,53 @@ final class PreemptionPoints implements Opcodes {
 
     /** Marks the end of each loop, and the operations by which a loop can notice another thread or the time. */
     void markLoops(MethodNode method) {
-        Set<LabelNode> earlier = new HashSet<>();
-        for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction instanceof LabelNode label) {
-                earlier.add(label);
-            } else if (instruction instanceof JumpInsnNode jump && earlier.contains(jump.label)) {
+        AbstractInsnNode[] code = method.instructions.toArray();
+        BitSet polls = new BitSet();
+        BitSet loopEnds = new BitSet();
+        BitSet pollingLoops = new BitSet();
+        for (int i = 0; i < code.length; i++) {
+            polls.set(i, isPoll(code[i]));
+            int target = code[i] instanceof JumpInsnNode jump ? method.instructions.indexOf(jump.label) : i;
+            loopEnds.set(i, target < i);
+            if (target < i && polls.length() > target) {
+                pollingLoops.set(target, i + 1);
+            }
+        }
+        int place = method.name.hashCode();
+        for (int i = 0; i < code.length; i++) {
+            AbstractInsnNode instruction = code[i];
+            if (showsProgress(instruction, pollingLoops.get(i))) {
+                method.instructions.insertBefore(instruction, atPlace(Handlers.Fixed.PASS, place++));
+            }
+            if (loopEnds.get(i)) {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.REPEAT)));
-            } else if (isPoll(instruction)) {
-                method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.POLL)));
+            } else if (polls.get(i)) {
+                method.instructions.insertBefore(instruction, atPlace(Handlers.Fixed.POLL, place++));
             } else if (instruction instanceof MethodInsnNode call && call.name.equals("nanoTime")) {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.TICK)));
             }
         }
     }
 
+    private InsnList atPlace(Handlers.Fixed handler, int place) {
+        return Code.of(new IntInsnNode(BIPUSH, (byte) place), Code.call(handlers.get(handler)));
+    }
+
+    private boolean showsProgress(AbstractInsnNode instruction, boolean inPollingLoop) {
+        if (instruction.getOpcode() == PUTFIELD || instruction.getOpcode() == PUTSTATIC) {
+            return inPollingLoop || isVolatile((FieldInsnNode) instruction);
+        }
+        return inPollingLoop && (instruction.getOpcode() == GOTO || instruction.getOpcode() == IINC);
+    }
+
+    private boolean isVolatile(FieldInsnNode access) {
+        Classes.Declared field = classes.field(access);
+        return field != null ? field.is(ACC_VOLATILE) : isCaptured(access) && access.owner.contains("Volatile");
+    }
+
     private boolean isPoll(AbstractInsnNode instruction) {
         if (instruction.getOpcode() == GETFIELD || instruction.getOpcode() == GETSTATIC) {
-            FieldInsnNode read = (FieldInsnNode) instruction;
-            Classes.Declared field = classes.field(read);
-            return field != null ? field.is(ACC_VOLATILE) : isCaptured(read) && read.owner.contains("Volatile");
+            return isVolatile((FieldInsnNode) instruction);
         }
         return instruction.getOpcode() == MONITORENTER || instruction instanceof MethodInsnNode call && isVirtual(call)
                 && (isConcurrent(call.owner) || POLLED.contains(call.owner));
