@@ -24,6 +24,7 @@ import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.ClassSelector;
@@ -52,8 +53,15 @@ public final class HeddleEngine implements TestEngine {
         return Boolean.getBoolean("heddle.test");
     }
 
-    private static boolean isClaimed(MethodSource method) {
-        return CLAIMED.stream().anyMatch(type -> (method.getClassName() + "$").startsWith(type + "$"));
+    private static boolean isClaimed(TestDescriptor test) {
+        // Some runners of JUnit 4 name no method, or no source at all.
+        TestSource source = test.getSource().orElse(null);
+        String owner = source instanceof MethodSource method
+                ? method.getClassName()
+                : source instanceof ClassSource type ? type.getClassName() : null;
+        return owner == null
+                ? test.getParent().filter(HeddleEngine::isClaimed).isPresent()
+                : CLAIMED.stream().anyMatch(type -> (owner + "$").startsWith(type + "$"));
     }
 
     /** Keeps the other engines from running the same tests on the plain runtime. */
@@ -63,8 +71,7 @@ public final class HeddleEngine implements TestEngine {
 
         @Override
         public FilterResult apply(TestDescriptor test) {
-            return FilterResult.includedIf(test.getUniqueId().getEngineId().equals(Optional.of(ID))
-                    || !(test.getSource().orElse(null) instanceof MethodSource method && isClaimed(method)));
+            return FilterResult.includedIf(test.getUniqueId().getEngineId().equals(Optional.of(ID)) || !isClaimed(test));
         }
     }
 
