@@ -71,7 +71,8 @@ public final class HeddleEngine implements TestEngine {
 
         @Override
         public FilterResult apply(TestDescriptor test) {
-            return FilterResult.includedIf(test.getUniqueId().getEngineId().equals(Optional.of(ID)) || !isClaimed(test));
+            boolean isOwn = test.getUniqueId().getEngineId().equals(Optional.of(ID));
+            return FilterResult.includedIf(isOwn || !isClaimed(test));
         }
     }
 
