@@ -3,11 +3,15 @@ package dev.heddle.trial;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.junit.SbtTests;
 import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
+import dev.heddle.runner.Share;
+import dev.heddle.runner.suite.SuiteResults;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -18,9 +22,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.Assume;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -29,16 +36,22 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.runner.Description;
 import org.junit.runner.JUnitCore;
 import org.junit.runner.Result;
 import org.junit.runner.RunWith;
+import org.junit.runners.BlockJUnit4ClassRunner;
 import org.junit.runners.Parameterized;
+import org.junit.runners.model.FrameworkMethod;
+import org.junit.runners.model.InitializationError;
 import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
+import sbt.testing.AnnotatedFingerprint;
 import sbt.testing.Logger;
 import sbt.testing.Runner;
 import sbt.testing.Selector;
 import sbt.testing.Status;
+import sbt.testing.SubclassFingerprint;
 import sbt.testing.TaskDef;
 import sbt.testing.TestSelector;
 
@@ -102,6 +115,9 @@ class EntriesTest {
 
     static class InSbt extends Ordinary {}
 
+    /** A class whose flaky test is listed in this module's {@code src/test/heddle/known-flaky.txt}. */
+    static class KnownInSbt extends Ordinary {}
+
     @Simulated
     static class Annotated extends Ordinary {}
 
@@ -143,6 +159,22 @@ class EntriesTest {
             return LocalDate.now().equals(LocalDate.of(2026, 1, 1)) ? List.of() : List.of(0);
         }
     }
+
+    /** A runner that names tests by sentences. The source of one test is its class, and the other has no source. */
+    public static class SentenceRunner extends BlockJUnit4ClassRunner {
+        public SentenceRunner(Class<?> type) throws InitializationError {
+            super(type);
+        }
+
+        @Override
+        protected Description describeChild(FrameworkMethod method) {
+            String owner = method.getName().equals("passes") ? getName() : "A queue";
+            return Description.createTestDescription(owner, "it " + method.getName());
+        }
+    }
+
+    @RunWith(SentenceRunner.class)
+    public static class InSentences extends InJunit4 {}
 
     private static Map<String, String> launch(Class<?> type) {
         return launch(DiscoverySelectors.selectClass(type));
@@ -190,6 +222,12 @@ class EntriesTest {
     }
 
     @Test
+    @SetSystemProperty(key = "heddle.test", value = "true")
+    void onlyTheEngineRunsTestsThatNameNoMethod() {
+        assertEquals(Map.of("it passes", "SUCCESSFUL", "it races", "FAILED"), launch(InSentences.class));
+    }
+
+    @Test
     void theAnnotationRunsTheSelectedTests() {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
                 launch(Annotated.class));
@@ -205,12 +243,16 @@ class EntriesTest {
                 result.getFailures().stream().map(failure -> failure.getDescription().getMethodName()).toList());
     }
 
-    /** Runs the named tests as sbt does, and returns their results. */
-    private static Map<String, Status> inSbt(String... tests) {
+    private static Map<String, Status> inSbt(String... arguments) {
+        return inSbt(InSbt.class, arguments);
+    }
+
+    /** Runs a class as sbt does, and returns its results. An argument is a setting or the name of a test. */
+    private static Map<String, Status> inSbt(Class<?> tests, String... arguments) {
         Map<String, Status> results = new TreeMap<>();
         SbtTests framework = new SbtTests();
-        Runner runner = framework.runner(tests, new String[0], EntriesTest.class.getClassLoader());
-        TaskDef type = new TaskDef(InSbt.class.getName(), framework.fingerprints()[3], false, new Selector[0]);
+        Runner runner = framework.runner(arguments, new String[0], EntriesTest.class.getClassLoader());
+        TaskDef type = new TaskDef(tests.getName(), framework.fingerprints()[3], false, new Selector[0]);
         runner.tasks(new TaskDef[] {type})[0].execute(
                 event -> results.put(((TestSelector) event.selector()).testName(), event.status()), new Logger[0]);
         runner.done();
@@ -227,5 +269,54 @@ class EntriesTest {
     @Test
     void sbtFailsIfNoTestWasChecked() {
         assertThrows(IllegalStateException.class, () -> inSbt("unknown"));
+    }
+
+    /** The main class of a JVM that has its own environment variables. */
+    static class SbtInChildJvm {
+        public static void main(String[] arguments) {
+            assertEquals(Map.of(), inSbt("passes"));
+        }
+    }
+
+    @Test
+    void anEmptyPartPassesInSbt(@TempDir Path project) throws IOException, InterruptedException {
+        String emptyPart = new Share(1, 2).select(List.of(InSbt.class.getName())).isEmpty() ? "1/2" : "2/2";
+        assertEquals(Map.of(), inSbt("passes", "-Dheddle.share=" + emptyPart));
+
+        ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), SbtInChildJvm.class.getName());
+        builder.environment().put("HEDDLE_SHARE", emptyPart);
+        Process child = builder.directory(project.toFile()).redirectErrorStream(true).start();
+        String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, child.waitFor(), output);
+    }
+
+    @Test
+    void sbtSpendsATimeBudgetOnlyOnConcurrentTests() {
+        // The number of orders ends this run, and not the time.
+        assertEquals(Map.of("passes", Status.Success, "races", Status.Failure),
+                inSbt("passes", "races", "-Dheddle.time=1h"));
+
+        assertEquals(List.of(1), SuiteResults.merge(List.of(Path.of("target/heddle/test/tests-1-of-1.txt")), true)
+                .stream().filter(verdict -> verdict.name().equals(InSbt.class.getName() + "#passes"))
+                .map(verdict -> verdict.executions().count()).toList());
+    }
+
+    @Test
+    void aKnownFlakyTestDoesNotFailInSbt() {
+        assertEquals(Map.of("races", Status.Skipped), inSbt(KnownInSbt.class, "races"));
+    }
+
+    @Test
+    void sbtLooksForObjectsOfSpecs2AndForAllKindsOfJupiterTests() {
+        List<String> sought = Stream.of(new SbtTests().fingerprints())
+                .map(fingerprint -> fingerprint instanceof SubclassFingerprint subclass
+                        ? (subclass.isModule() ? "object " : "class ") + subclass.superclassName()
+                        : ((AnnotatedFingerprint) fingerprint).annotationName())
+                .toList();
+
+        assertTrue(sought.contains("object org.specs2.specification.core.SpecificationStructure"), sought::toString);
+        Stream.of(Test.class, RepeatedTest.class, TestFactory.class, ParameterizedTest.class)
+                .forEach(annotation -> assertTrue(sought.contains(annotation.getName()), annotation.getName()));
     }
 }
