@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -98,6 +102,30 @@ class TestNgTest {
         public void passes() {}
     }
 
+    /** A loader that imitates TestNG 6, by renaming two methods of version 7 in all classes of TestNG. */
+    private static final class OldTestNgLoader extends ClassLoader {
+        OldTestNgLoader() {
+            super(getPlatformClassLoader());
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            try (InputStream file = TestNgTest.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+                if (file == null) {
+                    throw new ClassNotFoundException(name);
+                }
+                String code = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
+                if (name.startsWith("org.testng.")) {
+                    // Names of the same length keep the class file valid.
+                    code = code.replace("isDataDriven", "ISDATADRIVEN").replace("wasRetried", "WASRETRIED");
+                }
+                return defineClass(name, code.getBytes(StandardCharsets.ISO_8859_1), 0, code.length());
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+
     private static String run(Class<?> type, String... tests) {
         TestProgress progress = new TestProgress(() -> 0);
         new InstalledFrameworks().run(type, new TestSelection(type.getName(), List.of(tests)), progress);
@@ -136,5 +164,20 @@ class TestNgTest {
     @Test
     void onlyTheLastAttemptOfARetriedTestCounts() {
         assertEquals("each[1] PASSED, each[2] PASSED", run(Retried.class));
+    }
+
+    @Test
+    void aSkippedTestIsReportedWithoutTheMethodsOfVersion7() throws ReflectiveOperationException {
+        ClassLoader old = new OldTestNgLoader();
+        Method run = old.loadClass(getClass().getName()).getDeclaredMethod("run", Class.class, String[].class);
+        run.setAccessible(true);
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(old);
+        try {
+            assertEquals("each[1] PASSED, each[2] FAILED, skips SKIPPED",
+                    run.invoke(null, old.loadClass(Simple.class.getName()), new String[] {"each", "skips"}));
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
     }
 }
