@@ -33,6 +33,7 @@ final class ClassVerdicts {
     private final TestSelection selection;
     private final FailureFiles files;
     private final BooleanSupplier stopped;
+    private final long explainingNanos;
 
     /** The tests that have failed in all orders, and can run on the plain runtime without a rejected test. */
     private final Set<String> comparable = new LinkedHashSet<>();
@@ -57,9 +58,14 @@ final class ClassVerdicts {
 
     /** @param stopped returns true if the run has to end early */
     ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
+        this(selection, files, stopped, EXPLAINING_NANOS);
+    }
+
+    ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped, long explainingNanos) {
         this.selection = selection;
         this.files = files;
         this.stopped = stopped;
+        this.explainingNanos = explainingNanos;
     }
 
     Result of(ClassSearch search, TestExecutor ofWorker) {
@@ -153,7 +159,7 @@ final class ClassVerdicts {
             return new Explained(null, null);
         }
         Diagnosis diagnosis = executor
-                .within(EXPLAINING_NANOS, () -> Diagnosis.of(executor, test, tally, files.options()))
+                .within(explainingNanos, () -> Diagnosis.of(executor, test, tally, files.options()))
                 .orElseGet(() -> new Diagnosis(null, null, passesSomehow(test, tally),
                         List.of("There was no time to minimize and explain this order.")));
         return new Explained(diagnosis, diagnosis.failing() == null

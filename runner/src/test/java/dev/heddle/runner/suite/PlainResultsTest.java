@@ -7,6 +7,9 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.TestVerdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PlainResultsTest {
     private static final TestSelection ALL = TestSelection.parse("C");
@@ -151,5 +155,15 @@ class PlainResultsTest {
         List<TestVerdict> slow = List.of(verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.SKIPPED));
         assertEquals(slow,
                 plain.compared(new ClassVerdicts.Result(slow, Set.of(), Set.of(TestProgress.FIXTURE), true)));
+    }
+
+    @Test
+    void aTestSeesItsOwnClassPath(@TempDir Path folder) throws IOException {
+        List<Path> path = new ArrayList<>(TestClasses.of(getClass()).path());
+        path.add(Files.createDirectory(folder.resolve("only-for-tests")));
+        TestSelection test = TestSelection.parse("dev.heddle.awkward.ReadsProperties#seesItsClassPath");
+
+        assertEquals(Map.of("seesItsClassPath", new PlainRun.Result(Status.PASSED, List.of())),
+                new PlainRun(new TestClasses(path, true), note -> {}).run(test, "", Duration.ofMinutes(1)));
     }
 }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** A suite as a team runs it: with a time budget, known flaky tests, several workers, and in parts. */
 class WholeBuildTest {
@@ -52,9 +56,24 @@ class WholeBuildTest {
         EXECUTORS.forEach(TestExecutor::close);
     }
 
+    /** Returns one of the executors that all tests share, because loading classes takes long. */
+    private static TestExecutor executor() {
+        if (EXECUTORS.isEmpty()) {
+            EXECUTORS.add(new TestExecutor(TestClasses.of(WholeBuildTest.class), () -> false));
+        }
+        return EXECUTORS.element();
+    }
+
+    private SuiteOptions options(OrderPlan plan, KnownFlaky known, Schedule... kept) {
+        return new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(kept), known,
+                folder.resolve("out"), Path::toString);
+    }
+
     private Map<String, TestVerdict> run(String name, OrderPlan plan, KnownFlaky known, int jobs) {
-        SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(),
-                known, folder.resolve("out"), Path::toString);
+        return run(name, options(plan, known), jobs);
+    }
+
+    private Map<String, TestVerdict> run(String name, SuiteOptions options, int jobs) {
         RunListener listener = new RunListener() {
             @Override
             public void note(String message) {
@@ -147,6 +166,39 @@ class WholeBuildTest {
     }
 
     @Test
+    @SetSystemProperty(key = "disturbed", value = "true")
+    void anOrderIsRepeatedOnlyOnceAfterAFailureThatDoesNotRepeat() {
+        ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "ReadsProperties#isUndisturbed"),
+                new FailureFiles(options(UNTIMED, KnownFlaky.NONE), notes::add), (tests, reason, limit) -> Map.of(),
+                () -> false);
+        run.runOrder(executor(), 0);
+        assertEquals(1, run.outlook().failingTests());
+
+        System.setProperty("disturbed", "false");
+        assertEquals(Kind.PASSED, run.judge(executor()).get(0).outcome());
+
+        // The order would fail if it ran once more.
+        System.setProperty("disturbed", "true");
+        assertEquals(Kind.PASSED, run.judge(executor()).get(0).outcome());
+    }
+
+    private TestVerdict replay(Order order, String test) {
+        OrderPlan onlyReplay = new OrderPlan(1, null, 0, OrderPlan.UNTIMED);
+        return run("Mixed", options(onlyReplay, KnownFlaky.NONE, order.schedule(test)), 1).get(test);
+    }
+
+    @Test
+    void aReplaySaysIfItsScheduleNoLongerFits() {
+        Order fixed = Order.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
+        TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestProgram.NODE, "Mixed.java:999", 1))), "joins");
+
+        assertEquals(Kind.PASSED, stale.outcome());
+        assertEquals(List.of("the schedule no longer fits: the code has not reached Mixed.java:999 as it did; search"
+                + " again to confirm a fix"), stale.details());
+        assertEquals(List.of(), replay(fixed, "joins").details());
+    }
+
+    @Test
     void aBrokenFixtureIsOneError() {
         Collection<TestVerdict> verdicts = run("BrokenFixture", UNTIMED).values();
 
@@ -174,6 +226,22 @@ class WholeBuildTest {
 
         assertEquals(List.of(Kind.KNOWN), run("RarelyPasses", fixed, KnownFlaky.read(folder, false), 1).values()
                 .stream().map(TestVerdict::outcome).toList());
+    }
+
+    @Test
+    void aKnownTestStaysKnownIfThereIsNoTimeToExplainIt() throws IOException {
+        String name = PACKAGE + "RarelyPasses#expectsTheOtherThreadToBeSlow";
+        Files.writeString(folder.resolve("known-flaky.txt"), name);
+        SuiteOptions options = options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), KnownFlaky.read(folder, false));
+        TestSelection test = TestSelection.parse(name);
+        ClassSearch search = new ClassSearch(test, options, () -> false);
+        search.run(executor(), 0);
+
+        long expiredNanos = -1;
+        TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, notes::add), () -> false, expiredNanos)
+                .of(search, executor()).verdicts().get(0);
+        assertEquals(Kind.KNOWN, verdict.outcome());
+        assertTrue(verdict.details().contains("There was no time to minimize and explain this order."));
     }
 
     @Test
