@@ -74,6 +74,17 @@ class TestCommandTest {
     }
 
     @Test
+    void aPartWithOnlySkippedTestsPassesButTheWholeRunDoesNot() {
+        CliRun part = test("dev.heddle.cases.OnlySkipped", "--executions", "1", "--share", "1/1");
+        assertEquals(ExitCode.OK, part.exit(), part.toString());
+        assertTrue(part.out().contains("1 skipped"), part.out());
+
+        CliRun whole = CliRun.toy("merge", out.toString(), "--out", out.resolve("merged").toString());
+        assertEquals(ExitCode.USAGE, whole.exit(), whole.toString());
+        assertTrue(whole.out().contains("nothing was checked"), whole.toString());
+    }
+
+    @Test
     void aClassThatCannotBeLoadedFails() throws IOException {
         Path classes = Files.createDirectories(out.resolve("classes"));
         Files.write(classes.resolve("Broken.class"), "org/junit/".getBytes(StandardCharsets.UTF_8));
