@@ -14,6 +14,7 @@ class SettingsTest {
     void hasTheSettingsOfSurefire() {
         assertEquals("north", System.getenv("SUITE_REGION"));
         assertEquals("ci", System.getProperty("stage"));
+        assertEquals("snappy", System.getProperty("heddle.allowNative"));
         assertEquals("Asia/Tokyo de_CH", ZoneId.systemDefault() + " " + Locale.getDefault());
         assertNotNull(System.getProperty("basedir"));
     }
