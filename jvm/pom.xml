@@ -24,6 +24,10 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-tree</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.core</artifactId>
+    </dependency>
     <!-- Attaches to the running JVM if it was started without Heddle's agent, as in a test. -->
     <dependency>
       <groupId>net.bytebuddy</groupId>
@@ -88,6 +92,7 @@
                 <includes>
                   <include>org.ow2.asm</include>
                   <include>net.bytebuddy</include>
+                  <include>org.jacoco</include>
                 </includes>
               </artifactSet>
               <relocations>
@@ -99,8 +104,16 @@
                   <pattern>net.bytebuddy.agent</pattern>
                   <shadedPattern>dev.heddle.shaded.attach</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>org.jacoco.core</pattern>
+                  <shadedPattern>dev.heddle.shaded.jacoco</shadedPattern>
+                </relocation>
               </relocations>
               <filters>
+                <filter>
+                  <artifact>org.jacoco:*</artifact>
+                  <includes><include>org/**</include></includes>
+                </filter>
                 <filter>
                   <artifact>org.ow2.asm:*</artifact>
                   <includes><include>org/**</include></includes>

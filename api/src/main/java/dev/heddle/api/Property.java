@@ -94,6 +94,22 @@ public interface Property {
         return new ModelProperty(scenario -> Linearizability.of(new ModelSpec<>(scenario, initial, model)));
     }
 
+    /**
+     * Returns {@code no-leaks}: commands leave no actors, threads, timers, connections or waiting messages behind.
+     * Things from before the first command do not count, and things that one step creates count once.
+     *
+     * @param within the time in which the system cleans up, which must exceed its timeouts
+     * @param allowed the number that one node may keep from each place in the code, such as one actor for each customer
+     *     of the scenario
+     * @throws IllegalArgumentException if {@code allowed} is negative
+     */
+    static Property noLeaks(Duration within, int allowed) {
+        if (allowed < 0) {
+            throw new IllegalArgumentException("noLeaks: the allowed number must not be negative, was " + allowed);
+        }
+        return DefinedProperty.within(within, scenario -> GeneralInvariants.noLeaks(allowed));
+    }
+
     /** Returns {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */
     static Property noDeadLetters() {
         return DefinedProperty.of(GeneralInvariants.noDeadLetters());

@@ -1,9 +1,13 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Queries on the stack of a thread. */
@@ -12,6 +16,15 @@ final class Frames {
     /** Classes of the JDK that call the application while they hold a lock that the simulation does not know. */
     private static final List<String> LOCKING = List.of("java.io.", "java.lang.ClassLoader", "java.lang.StringBuffer",
             "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector", "java.util.logging.");
+
+    private static final ClassValue<Boolean> IS_LOCKING = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.getModule().isNamed()
+                    ? LOCKING.stream().anyMatch(type.getName()::startsWith)
+                    : SpecialCase.ATOMIC.appliesTo(type.getName());
+        }
+    };
 
     private Frames() {}
 
@@ -33,11 +46,32 @@ final class Frames {
 
     /** Returns the frames of {@link #ofApplication} as elements of a stack trace. */
     static Stream<StackTraceElement> elementsOfApplication(Thread thread) {
-        return Stream.of(thread.getStackTrace())
+        return own(thread.getStackTrace());
+    }
+
+    private static Stream<StackTraceElement> own(StackTraceElement[] stack) {
+        return Stream.of(stack)
                 .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
-                        && !frame.getClassName().equals(SimulatedJvm.class.getName()))
+                        && !(frame.getClassName().equals(SimulatedJvm.class.getName())
+                                && frame.getMethodName().equals("observe")))
                 .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null
                         && !StaticFields.isAccessor(frame.getMethodName()));
+    }
+
+    /** Describes the access of a running or suspended thread, as one side of a data race. */
+    static DataRace.Side side(SimulatedThread thread, String action) {
+        Thread real = thread.carrier.thread;
+        boolean inActor = Stream.of(real.getStackTrace()).anyMatch(frame -> SpecialCase.ACTOR_CELL
+                .appliesTo(frame.getClassName()) && frame.getMethodName().matches("invoke|systemInvoke"));
+        String name = (inActor || thread.pool == null ? "" : "a task of ") + thread.owner().name();
+        return new DataRace.Side(name, action, inActor, elementsOfApplication(real).toList());
+    }
+
+    /** Returns the innermost place of the application in a stack, or else that of a library, or an empty text. */
+    static String origin(Throwable created, Predicate<String> isApplication) {
+        return own(created.getStackTrace())
+                .min(Comparator.comparing(frame -> !isApplication.test(frame.getClassName())))
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
     }
 
     /** Returns true if a thread is within {@link Thread#join}. */
@@ -63,6 +97,6 @@ final class Frames {
     }
 
     private static boolean isLocking(Class<?> type) {
-        return type.getModule().isNamed() && LOCKING.stream().anyMatch(type.getName()::startsWith);
+        return IS_LOCKING.get(type);
     }
 }

@@ -2,6 +2,9 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.thread.ExecutionThreads;
+import dev.heddle.jvm.race.Access;
+import dev.heddle.jvm.race.CallEffect;
+import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.invoke.CallSite;
 import java.lang.invoke.ConstantCallSite;
@@ -189,17 +192,69 @@ public final class Instructions {
         }
     }
 
-    /** Called before an access to a field or a collection; see {@link SharedAccesses#access}. */
-    public static void access(Object object, String name, String place) {
+    /**
+     * Called before an access to a field.
+     *
+     * @param object null for a static field
+     * @param flags the sum of {@link Handlers#WRITES} and {@link Handlers#VOLATILE}, as far as they apply
+     */
+    public static void access(Object object, String name, int flags, String place) {
         if (SharedAccesses.watching != 0) {
-            watchedAccess(object, name, place);
+            watchedAccess(object, name, flags, place);
         }
     }
 
-    private static void watchedAccess(Object object, String name, String place) {
+    private static void watchedAccess(Object object, String name, int flags, String place) {
+        SimulatedThread thread = SimulatedThread.current();
+        boolean writes = (flags & Handlers.WRITES) != 0;
+        if (thread != null && (flags & Handlers.VOLATILE) != 0) {
+            thread.process.jvm.accesses.safeAccess(thread, object, name, writes, place);
+        } else if (thread != null) {
+            thread.process.jvm.accesses.access(thread, new Access.OfField(object, name, writes), name, writes, place);
+        }
+    }
+
+    /** Called before an access to an element of an array. */
+    public static void element(Object array, int index, boolean writes, String place) {
+        SimulatedThread thread = SharedAccesses.watching == 0 || array == null ? null : SimulatedThread.current();
+        if (thread != null) {
+            thread.process.jvm.accesses.access(
+                    thread, new Access.OfElement(array, index, writes), array.getClass().getName(), writes, place);
+        }
+    }
+
+    /**
+     * Called before a method of a collection, or of another object that may be mutable.
+     *
+     * @param key the first argument if it is an object, or else null
+     * @param owner the class that the call names
+     */
+    public static void use(Object receiver, Object key, String owner, String method, String place) {
+        if (SharedAccesses.watching != 0) {
+            watchedUse(receiver, key, owner, method, place);
+        }
+    }
+
+    private static void watchedUse(Object receiver, Object key, String owner, String method, String place) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null) {
+            return;
+        }
+        SharedAccesses accesses = thread.process.jvm.accesses;
+        Object target = accesses.unsafe.behind(receiver);
+        if (target != null) {
+            accesses.access(thread, new Access.OfCall(target, receiver, method, key), target.getClass().getName(),
+                    CallEffect.mayChange(method), place);
+        } else {
+            accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), place);
+        }
+    }
+
+    /** Called after the application has created an object that may not be thread-safe. */
+    public static void created(Object object, String place) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.process.jvm.accesses.access(thread, object, name, place);
+            thread.process.jvm.accesses.created(thread, object, place);
         }
     }
 }

@@ -52,17 +52,21 @@ final class IntrinsicLocks {
         }
     }
 
-    /** Wakes all threads that wait on an object or, like HotSpot, the one that has waited longest. */
+    /** Wakes all threads that wait on an object, or any one of them. */
     void notifyWaiters(SimulatedJvm jvm, Object lock, boolean all) {
-        for (int i = 0; i < jvm.suspended.size(); i++) {
-            SimulatedThread thread = jvm.suspended.get(i);
+        List<SimulatedThread> waiters = new ArrayList<>();
+        for (SimulatedThread thread : jvm.suspended) {
             if (thread.state == SimulatedThread.State.WAITING && thread.lock == lock) {
-                thread.notified = true;
-                thread.wake();
-                if (!all) {
-                    return;
-                }
+                waiters.add(thread);
             }
+        }
+        if (!all && waiters.size() > 1) {
+            long waits = waiters.stream().mapToLong(waiter -> waiter.suspensions).sum();
+            waiters = List.of(waiters.get(jvm.choose(waiters.size(), waits)));
+        }
+        for (SimulatedThread waiter : waiters) {
+            waiter.notified = true;
+            waiter.wake();
         }
     }
 

@@ -4,6 +4,9 @@ import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 
 /** The real thread beneath a {@link SimulatedThread}. */
 final class RealThread implements ExecutionThreads.Waiter {
@@ -17,6 +20,10 @@ final class RealThread implements ExecutionThreads.Waiter {
     private static final Method TERMINATED = method(ThreadGroup.class, "threadTerminated", Thread.class);
     private static final long GROUP = TERMINATED == null ? 0 : Memory.offset(Thread.class, "group");
 
+    private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+    /** The owner of the locks that idle workers hold. The next worker on the same real thread must not own them. */
+    private static final Thread IDLE_WORKER = new Thread(null, null, "an idle thread of a pool", 0, false);
+
     private final SimulatedThread simulated;
     private boolean borrowed;
     private boolean started;
@@ -26,6 +33,8 @@ final class RealThread implements ExecutionThreads.Waiter {
     private SimulatedThread outerMounted;
     private SimulatedThread outerRunning;
     private boolean lenderInterrupted;
+    /** The locks of {@code java.util.concurrent} that the worker has taken. */
+    private final List<Object> owned = new ArrayList<>();
 
     RealThread(SimulatedThread simulated) {
         this.simulated = simulated;
@@ -51,11 +60,13 @@ final class RealThread implements ExecutionThreads.Waiter {
         carrier.running = simulated;
         lenderInterrupted = Thread.interrupted();
         swapLocals();
+        passLocks(IDLE_WORKER, carrier.thread);
     }
 
     void giveBack() {
         Carrier carrier = simulated.carrier;
         swapLocals();
+        passLocks(carrier.thread, IDLE_WORKER);
         if (Thread.interrupted() != lenderInterrupted || lenderInterrupted) {
             UNSAFE.putBoolean(carrier.thread, INTERRUPTED, lenderInterrupted);
         }
@@ -63,6 +74,25 @@ final class RealThread implements ExecutionThreads.Waiter {
         carrier.running = outerRunning;
         if (carrier.thread.getContextClassLoader() != simulated.process.jvm.loader && outerMounted == null) {
             carrier.thread.setContextClassLoader(simulated.process.jvm.loader);
+        }
+    }
+
+    /** Records that the running thread has taken or released a lock. */
+    void owns(Object lock, boolean taken) {
+        if (borrowed && taken) {
+            owned.add(lock);
+        } else if (borrowed) {
+            owned.remove(lock);
+        }
+    }
+
+    private void passLocks(Thread from, Thread to) {
+        for (int i = owned.size() - 1; i >= 0; i--) {
+            if (UNSAFE.getReference(owned.get(i), OWNER) == from) {
+                UNSAFE.putReference(owned.get(i), OWNER, to);
+            } else {
+                owned.remove(i);
+            }
         }
     }
 

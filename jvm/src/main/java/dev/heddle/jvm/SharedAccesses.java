@@ -1,10 +1,19 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.world.Preemptions;
-import java.util.HashMap;
-import java.util.Map;
+import dev.heddle.harness.world.Preemptions.Sharing;
+import dev.heddle.jvm.race.Access;
+import dev.heddle.jvm.race.NearMisses;
+import dev.heddle.jvm.race.UnsafeObjects;
+import java.util.List;
 
-/** Preempts running code at its operations on memory. Learns which variables several actors or threads touch. */
+/**
+ * Preempts running code at its operations on memory, and reports data races.
+ *
+ * <p>A race needs a witness: one thread stands preempted before its access, while another reaches a conflicting access.
+ * Nothing can order the two, so this class need not know how a library synchronizes (Sen, PLDI 2008).
+ */
 final class SharedAccesses {
     /**
      * The number of simulations in this JVM in which a preemption can happen now. While it is 0, the application's
@@ -12,24 +21,25 @@ final class SharedAccesses {
      */
     static int watching;
 
+    final UnsafeObjects unsafe = new UnsafeObjects(SimulatedJvm::outside);
+    final NearMisses nearMisses;
+
+    private final SimulatedJvm jvm;
     private final Preemptions preemptions;
-    private final Map<String, Variable> variables = new HashMap<>();
     private boolean concurrent;
     private boolean enabled;
+    /** The thread of the last operation if that was on conflicting memory, or else null. */
+    private SimulatedThread lastInConflict;
 
-    /** The last access to a field, or to any object of a class. */
-    private static final class Variable {
-        Object object;
-        Object by;
-        boolean shared;
-    }
-
-    SharedAccesses(Preemptions preemptions) {
-        this.preemptions = preemptions;
+    SharedAccesses(SimulatedJvm jvm) {
+        this.jvm = jvm;
+        preemptions = jvm.world.preemptions();
+        nearMisses = new NearMisses(preemptions.sharedVariables());
     }
 
     void reset() {
-        variables.clear();
+        nearMisses.clear();
+        unsafe.forgetOrigins();
         concurrent = false;
         update();
     }
@@ -39,9 +49,9 @@ final class SharedAccesses {
         update();
     }
 
-    /** Switches the checks on if a preemption can happen, and off otherwise. */
+    /** Switches the checks on if a preemption can happen or has not ended, and off otherwise. */
     void update() {
-        if (enabled != (concurrent && preemptions.arePossible())) {
+        if (enabled != (concurrent && (preemptions.arePossible() || jvm.isPreempted()))) {
             enabled = !enabled;
             synchronized (SharedAccesses.class) {
                 watching += enabled ? 1 : -1;
@@ -49,28 +59,32 @@ final class SharedAccesses {
         }
     }
 
-    /**
-     * Called before a thread reads or writes a field, or calls a method of an object that may be mutable.
-     *
-     * @param object null for a static field
-     */
-    void access(SimulatedThread thread, Object object, String name, String place) {
+    /** Called before a thread uses a field or an element, which belongs to a {@linkplain NearMisses variable}. */
+    void access(SimulatedThread thread, Access access, String variable, boolean writes, String place) {
         if (isWatched(thread)) {
-            Variable variable = variables.get(name);
-            if (variable == null) {
-                variable = new Variable();
-                variable.shared = preemptions.sharedVariables().contains(name);
-                variables.put(name, variable);
+            if (jvm.isPreempted()) {
+                lookForWitness(thread, access);
             }
-            // A task has the name of the actor that submitted it, but runs independently of that actor.
-            Object by = thread.process.jvm.port.handled() instanceof Pool.Submitted task ? task : thread.owner();
-            if (!variable.shared && variable.by != null && variable.by != by && variable.object == object) {
-                variable.shared = true;
-                preemptions.sharedVariables().add(name);
+            reach(thread, nearMisses.record(variable, access.target(), user(thread), writes, place), access, place);
+        }
+    }
+
+    /** Called before an operation on a variable that cannot have a data race, such as a volatile field. */
+    void safeAccess(SimulatedThread thread, Object object, String variable, boolean writes, String place) {
+        if (isWatched(thread)) {
+            Sharing sharing = nearMisses.record(variable, object, user(thread), writes, place);
+            reach(thread, sharing == Sharing.NONE && isConcurrent(object) ? Sharing.SHARED : sharing, null, place);
+        }
+    }
+
+    /** Called after a thread has created an object. That is a write, so the first use by another thread stands out. */
+    void created(SimulatedThread thread, Object object, String place) {
+        Object target = unsafe.behind(object);
+        if (target != null) {
+            SimulatedJvm.runOutside(() -> unsafe.created(target, place));
+            if (preemptions.arePossible() && canRunBesideOthers(thread)) {
+                nearMisses.record(target.getClass().getName(), target, user(thread), true, place);
             }
-            variable.object = object;
-            variable.by = by;
-            operation(thread, variable.shared || isConcurrent(object), place);
         }
     }
 
@@ -78,11 +92,53 @@ final class SharedAccesses {
         return object != null && object.getClass().getName().startsWith("java.util.concurrent.");
     }
 
-    /** Called before an operation at which a thread can be preempted. */
+    /** Called before another operation at which a thread can be preempted. */
     void operation(SimulatedThread thread, boolean shared, String place) {
-        if (isWatched(thread)
-                && preemptions.reach(thread.owner(), place, shared, () -> Frames.canBePreempted(thread))) {
-            thread.preempt(place);
+        if (isWatched(thread)) {
+            reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, place);
+        }
+    }
+
+    /** A task has the name of the actor that submitted it, but runs independently of that actor. */
+    private Object user(SimulatedThread thread) {
+        return jvm.port.handled() instanceof Pool.Submitted task ? task : thread.owner();
+    }
+
+    private void reach(SimulatedThread thread, Sharing sharing, Access access, String place) {
+        // After a check of contested memory comes the act that relies on it.
+        Sharing aim = thread == lastInConflict ? Sharing.CONFLICTING : sharing;
+        lastInConflict = sharing == Sharing.CONFLICTING ? thread : null;
+        if (preemptions.reach(thread.owner(), place, aim, () -> Frames.canBePreempted(thread))) {
+            thread.nextAccess = access;
+            try {
+                thread.preempt(place);
+            } finally {
+                thread.nextAccess = null;
+            }
+        }
+    }
+
+    private void lookForWitness(SimulatedThread thread, Access access) {
+        for (int i = 0; i < jvm.suspended.size(); i++) {
+            SimulatedThread other = jvm.suspended.get(i);
+            Access waiting = other.nextAccess;
+            if (waiting != null && waiting.target() == access.target() && other.process == thread.process
+                    && conflict(waiting, access)) {
+                other.nextAccess = null;
+                SimulatedJvm.runOutside(() -> jvm.raced(new DataRace(thread.process.node().name(),
+                        access.subject() + unsafe.origin(access.target()).map(" (created at %s)"::formatted).orElse(""),
+                        waiting.isHarmful() && access.isHarmful(),
+                        List.of(Frames.side(other, waiting.action()), Frames.side(thread, access.action())))));
+            }
+        }
+    }
+
+    private boolean conflict(Access one, Access other) {
+        try {
+            return one instanceof Access.OfCall ? jvm.observe(() -> one.conflictsWith(other))
+                    : one.conflictsWith(other);
+        } catch (RuntimeException unreadableKey) {
+            return false;
         }
     }
 
@@ -91,8 +147,12 @@ final class SharedAccesses {
      * execution and not in the next. Neither is the background process, which stops the actors of a node that is down:
      * no step would resume it.
      */
-    private boolean isWatched(SimulatedThread thread) {
-        return enabled && thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive()
+    private static boolean canRunBesideOthers(SimulatedThread thread) {
+        return thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive()
                 && thread.process.node() != null;
+    }
+
+    private boolean isWatched(SimulatedThread thread) {
+        return enabled && canRunBesideOthers(thread);
     }
 }

@@ -2,18 +2,25 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.library.ProjectSettings.FailingRaces;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.PrintedText;
+import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.thread.ExecutionThreads;
+import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.rewriting.Scope;
 import java.lang.invoke.MethodHandles;
 import java.sql.Driver;
 import java.time.Duration;
@@ -24,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The processes and threads of one world. Only one of their threads runs at any time. */
@@ -45,6 +53,7 @@ public final class SimulatedJvm {
 
     private boolean sharesDatabase;
     private Object attachment;
+    private Consumer<DataRace> onRace;
 
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess[] latest;
@@ -70,7 +79,8 @@ public final class SimulatedJvm {
         world.nodes().forEach(node -> machines.add(new SimulatedMachine(this, node)));
         machines.add(new SimulatedMachine(this, null));
         tcp = new TcpNetwork(port, world.nodes());
-        accesses = new SharedAccesses(world.preemptions());
+        accesses = new SharedAccesses(this);
+        onRace = port::raced;
         background = new SimulatedProcess(this, null, statics);
         observed = background;
         beginAt(StartDate.DEFAULT);
@@ -275,6 +285,45 @@ public final class SimulatedJvm {
     /** Returns true while a thread is preempted. */
     public boolean isPreempted() {
         return preempted > 0;
+    }
+
+    /** Passes the data races that count as failures to a handler, instead of the engine. */
+    public void onRace(Consumer<DataRace> handler) {
+        onRace = handler;
+    }
+
+    void raced(DataRace race) {
+        ProjectSettings settings = loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT;
+        if (settings.failOnRaces() == FailingRaces.ALL
+                || settings.failOnRaces() == FailingRaces.HARMFUL && race.harmful()) {
+            onRace.accept(race);
+        } else {
+            port.remark(race.remark());
+        }
+    }
+
+    boolean isApplication(String className) {
+        return loader instanceof RewriterOwner own && own.scope(className) == Scope.APPLICATION;
+    }
+
+    /** Releases the objects of the application that only the search for races still refers to. */
+    public void forgetAccesses() {
+        accesses.nearMisses.clear();
+    }
+
+    public Census census() {
+        return world.census();
+    }
+
+    /**
+     * Makes a choice that a JVM leaves open. The result is 0 in the fixed order of tests, and in half of all other
+     * executions, because that is the choice that a real JVM usually makes.
+     *
+     * @param occasion a number that differs between the choices of an execution
+     */
+    int choose(int choices, long occasion) {
+        long seed = world.seed();
+        return seed == 0 || Mix64.mix(seed) < 0 ? 0 : Math.floorMod(Mix64.mix(seed, occasion), choices);
     }
 
     /** Records that several actors, tasks or threads may share memory from now on, so that preemption can matter. */

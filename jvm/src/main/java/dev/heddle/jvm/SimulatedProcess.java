@@ -5,10 +5,8 @@ import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.random.Mix64;
-import java.io.Closeable;
-import java.io.IOException;
+import dev.heddle.harness.world.Census;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -150,6 +148,19 @@ public final class SimulatedProcess {
             resources.add(created);
             return created;
         });
+    }
+
+    /**
+     * Records something that the running code has created, and that may leak.
+     *
+     * @param kind the word for such things, such as {@code threads}
+     */
+    public void track(String kind, Census.Item item) {
+        if (node != null) {
+            Throwable created = SimulatedJvm.outside(Throwable::new);
+            jvm.world.census().add(
+                    node, kind, () -> SimulatedJvm.outside(() -> Frames.origin(created, jvm::isApplication)), item);
+        }
     }
 
     /** Passes a request to end the JVM to the {@linkplain #onExit handler}. Returns false if there is none. */

@@ -8,9 +8,12 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.race.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -27,6 +30,9 @@ public final class SimulatedThread {
     private static final long SHORTEST_WAIT_NANOS = 50_000;
     /** A wait of more than 70 years counts as endless, because its deadline could overflow. */
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
+
+    /** A thread that has waited more often probably waits in a loop. */
+    private static final int FEW_WAITS = 5;
 
     /** The state of a thread, including the reason why it waits. */
     enum State {
@@ -56,6 +62,8 @@ public final class SimulatedThread {
     boolean notified;
     /** The message, timer or task that the thread was handling when it was last suspended. */
     Pending handled;
+    /** The access before which the thread is preempted, or null. */
+    Access nextAccess;
     /** The number of times that the thread has been suspended. */
     int suspensions;
     /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
@@ -66,7 +74,7 @@ public final class SimulatedThread {
     boolean permit;
     /** The interrupt status while the thread is suspended. */
     boolean interrupted;
-    private final RealThread real = new RealThread(this);
+    final RealThread real = new RealThread(this);
     private Endpoint owner;
     private Object attachment;
     private Timer timeout;
@@ -144,7 +152,24 @@ public final class SimulatedThread {
         String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
         owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
         process.jvm.becomesConcurrent();
+        process.track("threads", new Started());
         process.jvm.port.ready(new NamedTask.ThreadStart(owner), this::resume);
+    }
+
+    /** A thread of the application as something that can leak. All threads of a bounded pool count as one. */
+    private final class Started implements Census.Item {
+
+        @Override
+        public boolean exists() {
+            return state != State.ENDED && (executor == null || executor.getCorePoolSize() == 0
+                    || process.started.stream().takeWhile(other -> other != SimulatedThread.this)
+                            .noneMatch(other -> other.executor == executor && other.state != State.ENDED));
+        }
+
+        @Override
+        public boolean expires() {
+            return !waitsForever() && (executor == null ? suspensions < FEW_WAITS : executor.getCorePoolSize() == 0);
+        }
     }
 
     /** Hands the current step to a new main thread, which works for its node. */
@@ -247,6 +272,20 @@ public final class SimulatedThread {
             process.jvm.port.uncontrolled(behavior);
         }
         return new ProcessEnded();
+    }
+
+    /**
+     * Reports that the running code uses an object that belongs to another thread, such as the context of an actor.
+     *
+     * @param subject the object in words
+     */
+    public void trespasses(String subject, String action) {
+        SimulatedJvm.runOutside(() -> {
+            DataRace.Side side = Frames.side(this, action);
+            if (!side.stack().isEmpty()) {
+                process.jvm.raced(new DataRace(process.node().name(), subject, true, List.of(side)));
+            }
+        });
     }
 
     // ---- waiting ----

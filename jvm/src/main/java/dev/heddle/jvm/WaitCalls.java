@@ -53,6 +53,14 @@ public final class WaitCalls {
         return carrier == null ? owner.isAlive() : carrier.home != thread.process.jvm;
     }
 
+    @Intercept.BeforeBody("java.util.concurrent.locks.AbstractOwnableSynchronizer.setExclusiveOwnerThread")
+    public static void beforeOwning(Object lock, Thread owner) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.real.owns(lock, owner != null);
+        }
+    }
+
     /** Keeps an observer out of the queue of a lock that a suspended thread holds. */
     @Intercept.BeforeBody({"java.util.concurrent.locks.AbstractQueuedSynchronizer.acquireShared",
         "java.util.concurrent.locks.AbstractQueuedSynchronizer.acquire"})

@@ -10,11 +10,15 @@ import java.util.function.Supplier;
  * and keeps it only while it is suspended.
  */
 final class Workers {
+    /** The number of threads among which the work of a pool moves, even if one would be enough. */
+    private static final int ROTATING = 3;
+
     private final SimulatedProcess process;
     private final String name;
     private final Deque<SimulatedThread> idle = new ArrayDeque<>();
     private final Pool pool;
     private int count;
+    private long turns;
 
     /** Creates the threads that belong to no pool. */
     Workers(SimulatedProcess process, String name) {
@@ -58,7 +62,7 @@ final class Workers {
     }
 
     private SimulatedThread borrow(Carrier carrier, Endpoint owner) {
-        SimulatedThread worker = idle.poll();
+        SimulatedThread worker = nextIdle();
         if (worker == null) {
             count++;
             worker = new SimulatedThread(process, pool == null && count == 1 ? name : name + "-" + count);
@@ -66,6 +70,14 @@ final class Workers {
         }
         worker.mount(carrier, owner);
         return worker;
+    }
+
+    /** Returns the worker that ran last or the one that has been idle longest, or null if a new one has to start. */
+    private SimulatedThread nextIdle() {
+        if (pool == null || process.node() == null || process.jvm.choose(2, turns++) == 0) {
+            return idle.poll();
+        }
+        return count < Math.min(ROTATING, pool.kind().size()) ? null : idle.pollLast();
     }
 
     private void giveBack(SimulatedThread worker) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -57,6 +58,19 @@ sealed interface ClassPathEntry {
 
     /** Returns the classes' resource names, such as {@code com/example/Main.class}. */
     Stream<String> classes();
+
+    /** Returns true if a class refers to one of these packages, which are written with slashes. */
+    default boolean mentions(String... packages) {
+        Predicate<String> isMarker = Stream.of(packages).<Predicate<String>>map(name -> text -> text.startsWith(name))
+                .reduce(Predicate::or).orElseThrow();
+        return classes().anyMatch(name -> {
+            try {
+                return ClassFile.read(read(name), isMarker).mentionsMarker();
+            } catch (IllegalArgumentException unreadable) {
+                return false;
+            }
+        });
+    }
 
     /** Returns a main attribute of the manifest, or null. */
     String manifestAttribute(Attributes.Name name);

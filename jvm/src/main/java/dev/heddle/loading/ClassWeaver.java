@@ -1,6 +1,7 @@
 package dev.heddle.loading;
 
 import dev.heddle.jvm.agent.Agent;
+import dev.heddle.jvm.lines.BranchProbes;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.Classes;
 import dev.heddle.jvm.rewriting.Scope;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 final class ClassWeaver {
     private final Aspects aspects;
     private final Function<String, byte[]> classBytes;
+    private final Function<String, Scope> scopes;
     private final Classes classes;
     private final Fingerprints fingerprints;
     private final Map<Object, SourceWeaver> bySource = new ConcurrentHashMap<>();
@@ -67,6 +69,7 @@ final class ClassWeaver {
             Fingerprints fingerprints) {
         this.aspects = aspects;
         this.classBytes = classBytes;
+        this.scopes = scopes;
         this.fingerprints = fingerprints;
         classes = new Classes(classBytes, scopes);
         rewriter = new ClassRewriter(Agent.HANDLERS, classes);
@@ -89,6 +92,9 @@ final class ClassWeaver {
         Map<String, byte[]> results = new TreeMap<>(Map.of(name, bytes));
         Set<String> lookedUp = new HashSet<>(Set.of(internalName));
         if (!Origin.isHeddle(name)) {
+            if (scopes.apply(internalName) == Scope.APPLICATION) {
+                results.put(name, BranchProbes.addTo(bytes));
+            }
             if (aspects.joinPoints().occurIn(internalName, bytes)) {
                 // A weaver is slow to start, so it starts on demand.
                 bySource.computeIfAbsent(source, unknown -> new SourceWeaver()).weave(name, results, lookedUp);

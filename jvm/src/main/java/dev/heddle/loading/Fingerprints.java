@@ -15,12 +15,14 @@ import java.util.function.Function;
 final class Fingerprints {
 
     private final ClassPath classPath;
+    private final Scopes scopes;
     private final Function<String, byte[]> classBytes;
     private final Map<ClassPathEntry, Long> ofEntries = new IdentityHashMap<>();
     private final Map<String, Long> ofClasses = new ConcurrentHashMap<>();
 
     /** @param classBytes returns the unwoven bytes of a class by its name with slashes, or null */
-    Fingerprints(ClassPath classPath, Function<String, byte[]> classBytes) {
+    Fingerprints(ClassPath classPath, Function<String, byte[]> classBytes, Scopes scopes) {
+        this.scopes = scopes;
         this.classPath = classPath;
         this.classBytes = classBytes;
         // Read the jars at once: a later build may replace a file, while the class path still has the old one open.
@@ -43,7 +45,7 @@ final class Fingerprints {
     private long ofClass(String name) {
         ClassPathEntry entry = classPath.find(name + ".class");
         if (entry != null && Origin.of(name.replace('/', '.')).prefersClassPath()) {
-            return of(entry);
+            return of(entry) + scopes.byPackage(name).map(included -> included ? 1 : 2).orElse(0);
         }
         // The class may come from the parent loader, whose jars are not known.
         byte[] bytes = classBytes.apply(name);

@@ -76,17 +76,7 @@ enum Library {
     boolean isUsedBy(ClassPath classPath) {
         return classPath.entries().stream()
                 .filter(entry -> entry instanceof ClassPathEntry.Folder || classPath.indexOf(entry) == 0)
-                .anyMatch(this::isUsedBy);
-    }
-
-    boolean isUsedBy(ClassPathEntry entry) {
-        return entry.classes().anyMatch(name -> {
-            try {
-                return ClassFile.read(entry.read(name), constant -> constant.startsWith(folder)).mentionsMarker();
-            } catch (IllegalArgumentException unreadable) {
-                return false;
-            }
-        });
+                .anyMatch(entry -> entry.mentions(folder));
     }
 
     /** Returns the version on a class path, or an empty text if it is unknown. */

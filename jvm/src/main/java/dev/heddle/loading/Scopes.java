@@ -1,28 +1,73 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.jvm.rewriting.Scope;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** Decides how far each class of a class path is rewritten. Thread-safe. */
 final class Scopes {
 
+    private static final String API = "dev/heddle/api/";
+
+    final ProjectSettings project;
     private final ClassPath classPath;
+    /** The {@linkplain #root roots} of the packages that hold the scenarios and tests. */
+    private final Set<String> roots;
     /** The actor library, or null. */
     private final Library library;
     final boolean hasLoggingBackend;
     private final Map<String, Scope> byName = new ConcurrentHashMap<>();
-    private final Map<Path, Scope> byJar = new ConcurrentHashMap<>();
+    private final Map<Path, Boolean> byJar = new ConcurrentHashMap<>();
 
     Scopes(ClassPath classPath, Library library) {
         this.classPath = classPath;
         this.library = library;
         hasLoggingBackend = LoggingBackend.MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
+        project = readSettings(classPath);
+        roots = classPath.entries().stream()
+                .filter(entry -> entry instanceof ClassPathEntry.Folder
+                        || entry.path().toString().endsWith("-tests.jar")
+                        || classPath.indexOf(entry) == 0 && entry.mentions(API))
+                .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toSet());
     }
 
-    /** Returns all that the scope of a class depends on, other than its name and the jar or folder that holds it. */
+    private static ProjectSettings readSettings(ClassPath classPath) {
+        ClassPathEntry entry = classPath.find(ProjectSettings.RESOURCE);
+        try {
+            return entry == null ? ProjectSettings.DEFAULT
+                    : ProjectSettings.parse(entry.read(ProjectSettings.RESOURCE));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new LoadingException(ProjectSettings.RESOURCE + " in " + entry.path() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the part of a class's package that names its organization or project, such as {@code com/example}. */
+    private static String root(String name) {
+        List<String> parts = List.of(name.split("/"));
+        // A first part of more than three letters is no top-level domain.
+        int length = SpecialCase.SHARED_DOMAIN.appliesTo(name) ? 3 : parts.get(0).length() > 3 ? 1 : 2;
+        return String.join("/", parts.subList(0, Math.min(length, parts.size() - 1)));
+    }
+
+    /** Returns true or false if the name of a class decides that it belongs to the application or not. */
+    Optional<Boolean> byPackage(String name) {
+        String dotted = name.replace('/', '.');
+        boolean related =
+                roots.contains(root(name)) && ApplicationCode.contains(dotted)
+                        && !SpecialCase.RELOCATED.appliesTo(name);
+        return project.includes(dotted).or(() -> related ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Returns all that the scope of a class depends on, other than {@link #byPackage} and its jar or folder. */
     String settings() {
         return library + " " + hasLoggingBackend;
     }
@@ -40,18 +85,22 @@ final class Scopes {
         return SpecialCase.STATICS_OF_ALL_PROCESSES.appliesTo(name) || Origin.isHeddle(name)
                 || !hasLoggingBackend && SpecialCase.LOGGING_FACADE.appliesTo(name)
                         ? Scope.RUNTIME
-                        : byName.computeIfAbsent(name, unknown -> of(classPath.find(name + ".class")));
+                        : byName.computeIfAbsent(name, this::ofClassPath);
     }
 
     /**
-     * Returns the scope of an entry's classes. The application consists of all folders, and of the jars that use the
-     * actor library.
+     * Returns the scope of a class that is no runtime's. The application consists of all folders, of the jars that use
+     * the actor library or Heddle, and of the classes that belong to it {@link #byPackage}.
      */
-    private Scope of(ClassPathEntry entry) {
+    private Scope ofClassPath(String name) {
+        ClassPathEntry entry = classPath.find(name + ".class");
         if (entry == null) {
             return Scope.RUNTIME;
         }
-        return entry instanceof ClassPathEntry.Folder ? Scope.APPLICATION : byJar.computeIfAbsent(entry.path(),
-                jar -> library != null && library.isUsedBy(entry) ? Scope.APPLICATION : Scope.LIBRARY);
+        boolean application = byPackage(name).orElseGet(() -> entry instanceof ClassPathEntry.Folder
+                || byJar.computeIfAbsent(
+                        entry.path(),
+                        jar -> library == null ? entry.mentions(API) : entry.mentions(API, library.folder)));
+        return application ? Scope.APPLICATION : Scope.LIBRARY;
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.ClassRewriter;
@@ -17,9 +18,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.jar.Attributes.Name;
 import java.util.jar.JarFile;
@@ -40,7 +39,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private final ClassPath classPath;
     private final Scopes scopes;
     private final TargetClasses classes;
-    private final Queue<Class<?>> ofClassPath = new ConcurrentLinkedQueue<>();
+    final LoadedCode code;
     private final Map<Path, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
     /** The manifests of all jars, or null until they are needed. Each actor system reads them when it starts. */
@@ -55,6 +54,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         this.classPath = classPath;
         Aspects aspects = Aspects.of(library, parent);
         scopes = new Scopes(classPath, library);
+        code = new LoadedCode(classPath, scopes);
         classes = new TargetClasses(classPath, aspects, this::classBytes, scopes, cache);
         classes.checkOnce(() -> aspects.joinPoints().requireAll(
                 classPath, name -> classes.find(name.replace('/', '.')).bytes(),
@@ -91,13 +91,14 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
                 File.pathSeparator, classPath.entries().stream().map(entry -> entry.path().toString()).toList());
     }
 
-    Scope scope(String className) {
-        return scopes.of(className.replace('.', '/'));
+    @Override
+    public ProjectSettings settings() {
+        return scopes.project;
     }
 
-    /** Returns the classes of the application that have been loaded so far. */
-    List<Class<?>> applicationClasses() {
-        return ofClassPath.stream().filter(type -> scope(type.getName()) == Scope.APPLICATION).toList();
+    @Override
+    public Scope scope(String className) {
+        return scopes.of(className.replace('.', '/'));
     }
 
     private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {
@@ -167,7 +168,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         Class<?> defined = defineClass(name, definition.bytes(), 0, definition.bytes().length, domain);
         IdentityHashes.assignByName(defined);
         if (source != null) {
-            ofClassPath.add(defined);
+            code.defined(defined, source);
         }
         return defined;
     }

@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.MissingClass;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.SimulatedJvm;
@@ -150,7 +151,7 @@ public final class TargetClassPath implements AutoCloseable {
                 : "");
     }
 
-    /** Returns true if a class, named with dots, is in a folder or in a jar that uses the actor library. */
+    /** Returns true if a class, named with dots, belongs to the application; see {@link Scopes}. */
     public boolean isApplication(String className) {
         return SimulatedJvm.outside(() -> loader.scope(className) == Scope.APPLICATION);
     }
@@ -164,7 +165,7 @@ public final class TargetClassPath implements AutoCloseable {
         return Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getContextClassLoader() == loader)
                 && !SimulatedJvm.hasBrokenClass(loader)
-                && loader.applicationClasses().stream().noneMatch(LastingState::isIn);
+                && loader.code.application.stream().noneMatch(LastingState::isIn);
     }
 
     /** Returns the names of the classes in a folder or jar, with dots and sorted. */
@@ -190,6 +191,15 @@ public final class TargetClassPath implements AutoCloseable {
     /** Returns the loader of the classes under test, for a thread's context or an actor system. */
     public ClassLoader loader() {
         return loader;
+    }
+
+    public CodeUnderTest code() {
+        return loader.code;
+    }
+
+    /** Returns the code of the class path that has defined a class, or empty if another loader has. */
+    public static Optional<CodeUnderTest> codeOf(Class<?> type) {
+        return type.getClassLoader() instanceof TargetClassLoader own ? Optional.of(own.code) : Optional.empty();
     }
 
     /** Closes the jars. Classes that are not loaded yet cannot be loaded afterwards. */

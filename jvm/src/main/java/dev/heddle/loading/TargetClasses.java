@@ -63,7 +63,7 @@ final class TargetClasses {
         this.classPath = classPath;
         this.cache = cache;
         joinPoints = aspects.joinPoints();
-        fingerprints = new Fingerprints(classPath, classBytes);
+        fingerprints = new Fingerprints(classPath, classBytes, scopes);
         weaver = new ClassWeaver(aspects, classBytes, scopes::of, fingerprints);
         settings = cache == null ? 0 : checksumOfSettings(aspects, scopes);
     }

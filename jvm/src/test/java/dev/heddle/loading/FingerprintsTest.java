@@ -3,6 +3,7 @@ package dev.heddle.loading;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.File;
 import java.io.IOException;
@@ -51,10 +52,39 @@ class FingerprintsTest {
         long size = cacheSize();
         Path copy = Files.copy(users, folder.resolve("copy.jar"));
 
-        byte[] second = weave(cache(), compile("public class Other {}"), mode, base, queue, copy, jar("class More {}"));
+        byte[] second = weave(cache(), Files.createTempDirectory(folder, "classes"), mode, base, queue, copy,
+                jar("class More {}"));
 
         assertArrayEquals(first, second);
         assertEquals(size, cacheSize());
+    }
+
+    @Test
+    void coverAFolderThatMakesAJarAPartOfTheApplication() throws IOException {
+        assertWovenAgain(compile("public class Other {}"), users, queue, base, mode);
+    }
+
+    @Test
+    void coverAPackageThatTheUserIncludes() throws IOException {
+        assertWovenAgain(settings("include = lib"), users, queue, base, mode);
+    }
+
+    @Test
+    void anExcludedPackageIsALibrary() throws IOException {
+        assertArrayEquals(weave(cache(), users, queue, base, mode),
+                weave(cache(), settings("exclude = lib"), compile("public class Other {}"), users, queue, base, mode));
+    }
+
+    @Test
+    void unknownSettingsAreRefused() {
+        for (String line : List.of("includes = lib", "include = lib.*", "failOnRaces = true")) {
+            assertThrows(LoadingException.class, () -> weave(cache(), settings(line), users), line);
+        }
+    }
+
+    private Path settings(String line) throws IOException {
+        return Files.writeString(Files.createTempDirectory(folder, "resources").resolve("heddle.properties"), line)
+                .getParent();
     }
 
     @Test

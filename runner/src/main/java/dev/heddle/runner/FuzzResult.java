@@ -1,17 +1,21 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The result of a search.
@@ -24,7 +28,7 @@ import java.util.Set;
  */
 public record FuzzResult(
         CampaignOptions options, CampaignResult campaign, long nanosToFind, Unchecked unchecked,
-        List<SavedFind> finds, Path report, Set<String> accepted) {
+        List<SavedFind> finds, Path report, Set<String> accepted, ReachedCode code) {
 
     /** Returns the find that decides the result of the run, if there is one. */
     public Optional<SavedFind> primary() {
@@ -68,22 +72,39 @@ public record FuzzResult(
         if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {
             lines.add("not checked: " + String.join("; ", unchecked.clauses()));
         }
-        campaign.tally().extent().refusals().forEach(refusal -> lines.add("refused: the application " + refusal));
+        if (finds.isEmpty()) {
+            campaign.tally().extent().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
+            lines.addAll(caveats().lines());
+        } else {
+            campaign.tally().extent().texts(Remark.Topic.REFUSED)
+                    .forEach(refusal -> lines.add("refused: the application " + refusal));
+        }
         campaign.tally().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a search or a fair end reached its limit)"));
         return lines;
     }
 
+    public Caveats caveats() {
+        Set<Remark> remarks = new HashSet<>(campaign.tally().extent().remarks().keySet());
+        remarks.addAll(code.remarks());
+        return new Caveats(remarks);
+    }
+
+    /** Returns everything that the search could not test, in words. */
+    public List<String> notCovered() {
+        return Stream.concat(unchecked.clauses().stream(), caveats().notCovered().stream()).toList();
+    }
+
     /** Returns the names of the faults that were switched on, but never acted on the target. */
     public List<String> idleFaults() {
         return Faults.ids(options.settings().faults()).stream()
-                .filter(fault -> !campaign.tally().extent().faults().contains(fault)).toList();
+                .filter(fault -> !campaign.tally().extent().texts(Remark.Topic.FAULT).contains(fault)).toList();
     }
 
     private String exercised() {
         Tally tally = campaign.tally();
         List<String> on = Faults.ids(options.settings().faults());
-        List<String> acted = on.stream().filter(tally.extent().faults()::contains).toList();
+        List<String> acted = on.stream().filter(tally.extent().texts(Remark.Topic.FAULT)::contains).toList();
         List<String> off = new ArrayList<>(Faults.ids(Faults.all(options.header().network())));
         off.removeAll(on);
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "

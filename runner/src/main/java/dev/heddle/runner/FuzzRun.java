@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
@@ -16,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A search for violations that saves, verifies, minimizes and explains its finds.
@@ -24,7 +28,7 @@ import java.util.Set;
  * @param plan the options of the search and of minimizing
  */
 public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files, Plan plan) {
-    /** The file name of the {@code --keep-going} overview page. */
+    /** The file name of the page about the whole search. */
     public static final String CAMPAIGN_PAGE = "campaign.html";
 
     /** The time that an interrupted campaign has to finish its running executions. */
@@ -61,6 +65,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         context.listener().debug("a campaign with strategy " + options.strategy().id() + ", "
                 + Quantity.of(options.jobs(), "worker") + " and " + options.header());
         CampaignResult own = search(campaign, observer);
+        ReachedCode reached = observer.reached();
         Tally total =
                 context.control().stopRequested() ? own.tally() : plan.distribution().total(own.tally());
         context.listener().debug("the campaign ended: " + own.ending() + ", "
@@ -76,7 +81,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         Unchecked unchecked =
                 plan.distribution().isPart() ? Unchecked.UNKNOWN : Unchecked.of(target, total, plan.accepted());
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
-                unchecked, finds, pages(finds), plan.accepted());
+                unchecked, finds, pages(finds), plan.accepted(), reached);
     }
 
     /** Runs the campaign. Its finds are on disk even if it ends with an error. */
@@ -179,11 +184,27 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         private final Campaign campaign;
         private final FindFiles finds = new FindFiles(files);
         private final long startNanos = WallClock.nanos();
+        private final Optional<CodeUnderTest> code = target.source().factory().code();
+        private final SortedMap<Long, Integer> growth = new TreeMap<>();
         private long nanosToFind;
         private long stopNanos;
 
         CampaignObserver(Campaign campaign) {
             this.campaign = campaign;
+        }
+
+        private void sampleBranches() {
+            int branches = code.map(CodeUnderTest::branches).orElse(0);
+            if (growth.isEmpty() || branches > growth.get(growth.lastKey())) {
+                growth.put(Math.max(1, campaign.counts().executions()), branches);
+            }
+        }
+
+        /** Returns the code that has run. Must be called before any find is replayed. */
+        ReachedCode reached() {
+            sampleBranches();
+            return code.map(own -> new ReachedCode(own.sources(), growth, own.executionData(), own.remarks()))
+                    .orElse(ReachedCode.NONE);
         }
 
         long nanos() {
@@ -202,6 +223,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                     throw new OverdueException();
                 }
             }
+            sampleBranches();
             Tally counts = campaign.counts();
             List<String> lines = new ArrayList<>(plan.distribution().processes(counts));
             lines.add(String.format(

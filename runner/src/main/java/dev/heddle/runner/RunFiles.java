@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.RunDirectory;
 import dev.heddle.harness.schedule.Header;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -91,6 +92,11 @@ public final class RunFiles {
 
     /** Saves a file. Returns it, or null if that failed. */
     public Path save(String name, String content) {
+        return save(name, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Saves a binary file. Returns it, or null if that failed. */
+    public Path save(String name, byte[] content) {
         try {
             return RunDirectory.writeWhole(folder().resolve(name), content);
         } catch (IOException | UnsupportedOperationException e) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The source of a user's scenario. All workers share its classes. */
 public final class ScenarioSource implements TargetSource {
@@ -63,6 +62,7 @@ public final class ScenarioSource implements TargetSource {
      * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
     public static TargetFactory factory(TargetClassPath targetPath, String scenario) {
+        targetPath.code().reset();
         String[] parts = scenario.split("#", 2);
         String method = parts.length == 1 ? "" : parts[1];
         try {

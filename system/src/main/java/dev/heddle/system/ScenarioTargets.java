@@ -6,6 +6,7 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.internal.ScenarioMethods;
 import dev.heddle.api.internal.ScenarioSetup;
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Invariant;
@@ -17,6 +18,7 @@ import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -24,6 +26,7 @@ import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -185,5 +188,10 @@ public final class ScenarioTargets implements TargetFactory {
 
     private static IllegalArgumentException refusal(String hook, Throwable thrown) {
         return new IllegalArgumentException(HookError.threw(hook, thrown).getMessage(), thrown);
+    }
+
+    @Override
+    public Optional<CodeUnderTest> code() {
+        return TargetClassPath.codeOf(type);
     }
 }

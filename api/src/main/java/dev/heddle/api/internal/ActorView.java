@@ -77,7 +77,7 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
         if (view instanceof ActorView actor && !actor.hasFields()) {
             return "is " + text.apply(actor.state);
         }
-        StringJoiner fields = new StringJoiner(", ", "has ", "");
+        StringJoiner fields = new StringJoiner(", ", "has ", "").setEmptyValue("is running");
         view.fields((name, value) -> fields.add(name + "=" + Excerpt.ofValue(text.apply(value))));
         return fields.toString();
     }

@@ -17,6 +17,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
     private final Predicate<States> property;
     private final boolean remembers;
     private final AnswerHistory history;
+    private final Subjects subjects;
 
     /** @param remembers true to evaluate the property after each step, too, so that it can remember earlier states */
     public FinalStateMonitor(String id, Definition scenario, Predicate<States> property, boolean remembers) {
@@ -25,6 +26,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
         this.property = property;
         this.remembers = remembers;
         history = new AnswerHistory(scenario);
+        subjects = new Subjects(id);
     }
 
     @Override
@@ -67,6 +69,6 @@ public final class FinalStateMonitor implements FairEndMonitor {
     }
 
     private ReadStates states(Cluster cluster) {
-        return new ReadStates(cluster, scenario.nodes(), history);
+        return new ReadStates(cluster, scenario.nodes(), history).noting(subjects);
     }
 }

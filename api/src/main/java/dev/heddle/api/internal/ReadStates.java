@@ -16,6 +16,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The states of all nodes after a step, as a property reads them. */
 public final class ReadStates implements States {
@@ -32,6 +33,7 @@ public final class ReadStates implements States {
     /** The memory of a property that has one, or null. */
     private Object memory;
     private boolean betweenHandlers;
+    private Subjects subjects;
 
     /** @param nodes the names of the cluster's nodes, by index */
     ReadStates(Cluster cluster, List<String> nodes, AnswerHistory history) {
@@ -45,6 +47,12 @@ public final class ReadStates implements States {
      */
     ReadStates onlyBetweenHandlers() {
         betweenHandlers = true;
+        return this;
+    }
+
+    /** Records the classes whose actors the property looks for. */
+    ReadStates noting(Subjects sought) {
+        subjects = sought;
         return this;
     }
 
@@ -121,13 +129,16 @@ public final class ReadStates implements States {
             List<Object> actors = view instanceof ProcessView own ? own.objects()
                     : view instanceof ActorView actor ? List.of(actor.state())
                             : List.of();
-            for (Object actor : actors) {
+            for (Object actor : Stream.concat(actors.stream(), cluster.otherActors(node).stream()).toList()) {
                 if (type.isInstance(actor)) {
                     requireBetweenHandlers(node, actor);
                     found.add(type.cast(actor));
                     read.put(type.getSimpleName() + " on " + nodes.get(node), new ActorView(actor, actor, 1));
                 }
             }
+        }
+        if (subjects != null) {
+            subjects.sought(type, !found.isEmpty(), cluster);
         }
         return found;
     }

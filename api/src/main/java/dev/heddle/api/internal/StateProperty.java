@@ -30,6 +30,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
     private final class PropertyMonitor implements Monitor {
         private final Predicate<States> holds = property.get();
         private final AnswerHistory history = new AnswerHistory(scenario);
+        private final Subjects subjects = new Subjects(id);
         private boolean judged;
 
         @Override
@@ -37,7 +38,8 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
             if (acted < 0) {
                 return null;
             }
-            ReadStates states = new ReadStates(cluster, scenario.nodes(), history).onlyBetweenHandlers();
+            ReadStates states =
+                    new ReadStates(cluster, scenario.nodes(), history).noting(subjects).onlyBetweenHandlers();
             try {
                 boolean healthy = holds.test(states);
                 judged = true;

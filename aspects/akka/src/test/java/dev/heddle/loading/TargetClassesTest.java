@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -112,7 +111,7 @@ class TargetClassesTest {
                 return own == null ? Resources.bytes(parent, name + ".class") : own;
             };
             ClassWeaver weaver = new ClassWeaver(Aspects.of(Library.AKKA, parent), classBytes,
-                    name -> Scope.FRAMEWORK, new Fingerprints(akka, classBytes));
+                    name -> Scope.FRAMEWORK, new Fingerprints(akka, classBytes, new Scopes(akka, null)));
             weaver.prepare("akka.actor.UnstartedCell", "a jar", classBytes.apply("akka/actor/UnstartedCell"));
 
             List<String> dependencies = weaver

@@ -4,6 +4,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ChangedMessage;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
@@ -20,6 +21,7 @@ public final class FailureTracker {
     private List<LostMessage> lost = List.of();
     private UncontrolledBehavior uncontrolled;
     private Deadlock deadlock;
+    private DataRace race;
     private boolean injecting;
     private boolean injected;
     private boolean faultFree;
@@ -33,6 +35,7 @@ public final class FailureTracker {
         failure = null;
         changed = null;
         deadlock = null;
+        race = null;
         lost = List.of();
         uncontrolled = null;
         refusals.clear();
@@ -46,6 +49,7 @@ public final class FailureTracker {
         failure = null;
         changed = null;
         deadlock = null;
+        race = null;
         lost = List.of();
         faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
         if (action instanceof Intervention timed && !action.toEvent().faultFree()) {
@@ -92,6 +96,15 @@ public final class FailureTracker {
 
     public void deadlocked(Deadlock found) {
         deadlock = found;
+    }
+
+    /** Returns the first data race that the step completed, or null. */
+    public DataRace race() {
+        return race;
+    }
+
+    public void raced(DataRace found) {
+        race = race == null ? found : race;
     }
 
     /** Returns the changed message that the step delivered, or null. */

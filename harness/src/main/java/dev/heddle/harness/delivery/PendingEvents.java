@@ -94,6 +94,7 @@ public final class PendingEvents {
 
     public void add(Timer timer) {
         timer.join(timer.owner().timers);
+        timer.ofApplication = context.ranApplication();
         created(timer);
         timers.add(timer);
         time.arm(timer);

@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.Event;
 public abstract non-sealed class Timer extends Pending {
     private final long deadlineNanos;
     int index = -1;
+    boolean ofApplication;
 
     /** @param deadlineNanos the virtual time at which it is due */
     protected Timer(Endpoint owner, long deadlineNanos) {
@@ -27,6 +28,16 @@ public abstract non-sealed class Timer extends Pending {
     /** Returns true if the timer sends a message that is still handled if the timer is cancelled after its expiry. */
     public boolean outlivesCancelling() {
         return false;
+    }
+
+    /** Returns true if the timer is armed again each time it fires. */
+    public boolean isPeriodic() {
+        return false;
+    }
+
+    /** Returns true if code of the application ran in the step that armed the timer. */
+    public final boolean isOfApplication() {
+        return ofApplication;
     }
 
     /** Returns false if the timer's code waits for a thread like a task, so that it runs a little late. */

@@ -1,16 +1,20 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.coverage.Leaks;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -19,16 +23,15 @@ import java.util.stream.Collectors;
  *
  * @param ends the number of executions for each reason, without zeros
  * @param withFaults the number of executions in which a fault has acted
- * @param faults the names of the faults that have acted
- * @param refusals the calls that were refused, each with its caller
+ * @param remarks the number of executions with each remark
  * @param causes the number of executions that ended in a find, by its cause
  */
 public record Extent(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedSet<String> faults, SortedSet<String> refusals, SortedMap<String, Long> causes) {
+        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> causes) {
     /** The extent of no executions. */
     public static final Extent NONE =
-            new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+            new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>());
 
     /**
      * Returns the extent of the execution that a coordinator has just run.
@@ -38,11 +41,14 @@ public record Extent(
     static Extent ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
         SortedSet<String> faults = Faults.actedIn(coordinator.world());
-        SortedSet<String> refusals = new TreeSet<>();
-        // Without the name of the actor or thread, so that all nodes with the same code have one line.
-        coordinator.world().port().refusals().forEach(refusal -> refusals.add(refusal.what().split(" ", 2)[1]));
+        Port port = coordinator.world().port();
+        faults.forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
+        SortedMap<Remark, Long> remarks = new TreeMap<>();
+        port.takeRemarks().forEach(remark -> remarks.put(remark, 1L));
+        int commands = (int) coordinator.world().clients().stream()
+                .filter(event -> !(event instanceof ClientEvent.Answered)).count();
         return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
-                faults.isEmpty() ? 0 : 1, faults, refusals,
+                faults.isEmpty() ? 0 : 1, remarks, Leaks.of(coordinator.leftovers(), commands),
                 new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
     }
 
@@ -50,17 +56,20 @@ public record Extent(
         if (ends.isEmpty() || other.ends.isEmpty()) {
             return ends.isEmpty() ? other : this;
         }
-        SortedMap<ExecutionEnd, Long> sum = new TreeMap<>(ends);
-        other.ends.forEach((end, count) -> sum.merge(end, count, Long::sum));
-        SortedMap<String, Long> found = new TreeMap<>(causes);
-        other.causes.forEach((cause, count) -> found.merge(cause, count, Long::sum));
-        SortedSet<String> acted = new TreeSet<>(faults);
-        acted.addAll(other.faults);
-        SortedSet<String> refused = new TreeSet<>(refusals);
-        refused.addAll(other.refusals);
         return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
-                Math.max(longestMillis, other.longestMillis), sum, withFaults + other.withFaults, acted, refused,
-                found);
+                Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
+                sum(remarks, other.remarks), leaks.plus(other.leaks), sum(causes, other.causes));
+    }
+
+    private static <K> SortedMap<K, Long> sum(SortedMap<K, Long> one, SortedMap<K, Long> other) {
+        SortedMap<K, Long> sum = new TreeMap<>(one);
+        other.forEach((key, count) -> sum.merge(key, count, Long::sum));
+        return sum;
+    }
+
+    /** Returns the sorted texts of the remarks on a topic. */
+    public List<String> texts(Remark.Topic topic) {
+        return topic.textsIn(remarks.keySet());
     }
 
     /** Returns the number of executions that ended for a reason. */

@@ -35,13 +35,18 @@ public final class RunDirectory {
 
     /** Writes a file atomically. Pipes, links and other special files are written directly. */
     public static Path writeWhole(Path file, String content) throws IOException {
+        return writeWhole(file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes bytes like {@link #writeWhole(Path, String)}. */
+    public static Path writeWhole(Path file, byte[] content) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            return Files.write(file, content.getBytes(StandardCharsets.UTF_8));
+            return Files.write(file, content);
         }
         Path folder = file.toAbsolutePath().getParent();
         Path unfinished = folder.resolve("." + file.getFileName() + "." + ProcessHandle.current().pid() + ".tmp");
         try {
-            Files.write(unfinished, content.getBytes(StandardCharsets.UTF_8));
+            Files.write(unfinished, content);
             Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);

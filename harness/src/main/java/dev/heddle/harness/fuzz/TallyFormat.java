@@ -1,14 +1,14 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.coverage.Coverage;
+import dev.heddle.harness.coverage.Leaks;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Writes the counts of executions as text, for other processes. Each line has a name and values, with tabs between. */
 public final class TallyFormat {
@@ -26,8 +26,9 @@ public final class TallyFormat {
         lines.add(line("virtual-millis", extent.totalMillis(), extent.shortestMillis(), extent.longestMillis()));
         extent.ends().forEach((end, count) -> lines.add(line("ended", end, count)));
         lines.add(line("with-faults", extent.withFaults()));
-        extent.faults().forEach(fault -> lines.add(line("fault", fault)));
-        extent.refusals().forEach(refusal -> lines.add(line("refused", refusal)));
+        extent.remarks().forEach((remark, count) -> lines.add(line("remark", remark.topic(), remark.text(), count)));
+        extent.leaks().most().forEach(
+                (what, counts) -> counts.forEach((commands, count) -> lines.add(line("left", what, commands, count))));
         extent.causes().forEach((cause, count) -> lines.add(line("cause", cause, count)));
         tally.undecided().forEach((id, count) -> lines.add(line("undecided", id, count)));
         if (tally.unjudged() != null) {
@@ -57,8 +58,8 @@ public final class TallyFormat {
         SortedMap<String, Long> undecided = new TreeMap<>();
         SortedMap<String, String> unjudged = null;
         SortedMap<String, Long> causes = new TreeMap<>();
-        SortedSet<String> faults = new TreeSet<>();
-        SortedSet<String> refusals = new TreeSet<>();
+        SortedMap<Remark, Long> remarks = new TreeMap<>();
+        Leaks leaks = Leaks.NONE;
         Coverage coverage = null;
         for (String line : lines) {
             String[] parts = line.split("\t", -1);
@@ -71,8 +72,10 @@ public final class TallyFormat {
                 case "virtual-millis" -> Arrays.setAll(millis, i -> Long.parseLong(parts[i + 1]));
                 case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
                 case "with-faults" -> numbers[5] = Long.parseLong(parts[1]);
-                case "fault" -> faults.add(parts[1]);
-                case "refused" -> refusals.add(parts[1]);
+                case "remark" ->
+                    remarks.put(new Remark(Remark.Topic.valueOf(parts[1]), parts[2]), Long.parseLong(parts[3]));
+                case "left" ->
+                    leaks = leaks.plus(Leaks.of(parts[1], Integer.parseInt(parts[2]), Integer.parseInt(parts[3])));
                 case "cause" -> causes.put(parts[1], Long.parseLong(parts[2]));
                 case "undecided" -> undecided.put(parts[1], Long.parseLong(parts[2]));
                 case "judged" -> unjudged = new TreeMap<>();
@@ -82,7 +85,7 @@ public final class TallyFormat {
                 default -> {}
             }
         }
-        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], faults, refusals, causes);
+        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], remarks, leaks, causes);
         return new Tally(
                 numbers[0], numbers[1], numbers[2], numbers[3], extent, undecided, unjudged, coverage, numbers[4]);
     }

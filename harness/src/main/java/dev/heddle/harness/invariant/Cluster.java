@@ -93,4 +93,22 @@ public interface Cluster {
     default boolean isInHandler(int node, Object state) {
         return false;
     }
+
+    /** Returns the data race that the last step completed, or null. */
+    default DataRace race() {
+        return null;
+    }
+
+    /** Returns the actors, threads, timers, connections and queued messages that commands have left behind. */
+    default List<Leftover> leftovers() {
+        return List.of();
+    }
+
+    /** Returns the states of a node's actors that its {@linkplain #view view} does not show. */
+    default List<Object> otherActors(int node) {
+        return List.of();
+    }
+
+    /** Records a remark for the summary of the search. */
+    default void remark(Remark remark) {}
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param kind a text that distinguishes violations of one invariant, without names of nodes (for an exception its class
  *     and top frame in the target), or empty
  * @param detail a one-line description
- * @param advice one line that tells how to switch the check off if the user did not ask for it, or empty
+ * @param advice further lines, such as stacks and the way to switch off a check that the user did not ask for
  */
 public record Violation(String invariant, List<String> nodes, String kind, String detail, String advice) {
     public Violation {
@@ -38,8 +38,9 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
 
     /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */
     public Violation ofBuiltIn() {
-        return new Violation(invariant, nodes, kind, detail, "if this behavior is intended, add skipInvariants(\""
-                + invariant + "\") to the scenario, or use --skip-invariant " + invariant);
+        return new Violation(invariant, nodes, kind, detail, (advice.isEmpty() ? "" : advice + "\n")
+                + "if this behavior is intended, add skipInvariants(\"" + invariant
+                + "\") to the scenario, or use --skip-invariant " + invariant);
     }
 
     /** Returns true if the other violation has the same invariant and kind. */

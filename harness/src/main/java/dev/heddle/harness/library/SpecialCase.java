@@ -3,7 +3,7 @@ package dev.heddle.harness.library;
 /**
  * The table of all classes that Heddle treats in a special way because of their names, each group with its reason. A
  * name stands for all classes that begin with it. A name that begins with {@code *} may occur anywhere, because the
- * library is often relocated.
+ * library is often relocated. A name that ends with {@code ;} stands for a single class.
  */
 public enum SpecialCase {
 
@@ -19,6 +19,16 @@ public enum SpecialCase {
     /** Heddle's classes that link to the application's libraries. The application's loader must define them. */
     LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
             "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),
+
+    /** Packages that unrelated projects share, so that the next part of a name tells whose code it is. */
+    SHARED_DOMAIN("org.apache.", "org.eclipse.", "org.springframework.", "org.jboss.", "com.google.", "com.github.",
+            "io.github.", "net.sf.", "com.typesafe.", "com.lightbend.", "dev.heddle.", "uk.co.", "au.com.", "br.com."),
+    /** Copies of libraries within the packages of a project. */
+    RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),
+    /** Libraries that come with the actor library or with tests. Nobody expects them to be searched for races. */
+    INFRASTRUCTURE("org.slf4j.", "ch.qos.logback.", "org.apache.logging.", "org.opentest4j.", "org.hamcrest.", "junit.",
+            "org.assertj.", "org.apiguardian.", "org.scalactic.", "sbt.", "org.reactivestreams.", "org.agrona.",
+            "com.typesafe.", "dev.heddle."),
 
     // ---- class loading ----
 
@@ -63,6 +73,13 @@ public enum SpecialCase {
     TIME_VALUE("java.util.concurrent.TimeUnit", "scala.concurrent.duration."),
     /** Classes whose objects the actors of one node may share through a message. */
     THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),
+    /** The supertypes of the objects that hold the state of an actor. */
+    ACTOR("akka.actor.Actor;", "akka.actor.typed.Behavior;", "org.apache.pekko.actor.Actor;",
+            "org.apache.pekko.actor.typed.Behavior;"),
+    /** The class whose frames show that an actor handles a message. */
+    ACTOR_CELL("akka.actor.ActorCell;", "org.apache.pekko.actor.ActorCell;"),
+    /** A stand-in plays a real service, which is thread-safe. So the code that it calls is never preempted. */
+    ATOMIC("dev.heddle.api.StandIn;"),
     /** Netty uses the JDK's sockets if its native code is missing, so it is told that instead of being refused. */
     WITHOUT_NATIVE_CODE("*.netty");
 
@@ -76,7 +93,8 @@ public enum SpecialCase {
     public boolean appliesTo(String className) {
         String dotted = className.replace('/', '.');
         for (String name : names) {
-            if (name.charAt(0) == '*' ? dotted.contains(name.substring(1)) : dotted.startsWith(name)) {
+            if (name.charAt(0) == '*' ? dotted.contains(name.substring(1)) : dotted.startsWith(name)
+                    || name.length() == dotted.length() + 1 && name.endsWith(";") && name.startsWith(dotted)) {
                 return true;
             }
         }

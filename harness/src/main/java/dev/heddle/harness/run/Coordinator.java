@@ -9,6 +9,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FairEndStrategy;
@@ -45,6 +46,7 @@ public final class Coordinator implements AutoCloseable {
     /** True if states were not checked after some step, because code was preempted. */
     private boolean unchecked;
     private ExecutionEnd end;
+    private List<Leftover> leftovers = List.of();
 
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
@@ -65,6 +67,7 @@ public final class Coordinator implements AutoCloseable {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
         HEARTBEAT.setOpaque(this, ++totalSteps);
         end = ExecutionEnd.FIND;
+        leftovers = List.of();
         try {
             if (!stopped()) {
                 return new Outcome.Rejected(world.uncontrolled());
@@ -154,6 +157,10 @@ public final class Coordinator implements AutoCloseable {
             }
             action = strategy.choose(world);
             stuck = action == null && world.ready().isEmpty() && system.isStuck();
+            if (action == null && (strategy.fair() || stuck || end() == ExecutionEnd.IDLE)) {
+                // Threads end with the loop, so they have to be counted now.
+                leftovers = world.census().leftovers();
+            }
             return action == null ? ended(steps, strategy) : null;
         }
 
@@ -249,6 +256,11 @@ public final class Coordinator implements AutoCloseable {
         } finally {
             HEARTBEAT.setOpaque(this, 0L);
         }
+    }
+
+    /** Returns the things that the last execution has left behind, or none if it did not come to rest. */
+    public List<Leftover> leftovers() {
+        return leftovers;
     }
 
     /** Returns the kind of message, timer or task that the last step handled, or an empty text. */

@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Goal;
 import dev.heddle.harness.world.World;
@@ -46,8 +47,7 @@ final class Monitors {
         endOfEveryStep = 0;
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
-            // ObservedCluster is slow, so use it only until the invariant has had something to check.
-            shown[i] = judged[i] ? world.cluster() : new ObservedCluster(world.cluster());
+            shown[i] = new ObservedCluster(world.cluster());
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
@@ -63,6 +63,10 @@ final class Monitors {
         int end = eventful ? monitors.length : endOfEveryStep;
         for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
+            if (shown[i] instanceof ObservedCluster observed && observed.hasShownData()) {
+                // ObservedCluster is slow, so use it only until the invariant has had something to check.
+                shown[i] = world.cluster();
+            }
             if (violation != null) {
                 return advised(i, violation);
             }
@@ -88,11 +92,11 @@ final class Monitors {
         return invariants.get(monitor).builtIn() ? violation.ofBuiltIn() : violation;
     }
 
-    /** Returns true if the last step threw an exception, lost or changed a message, or completed a deadlock. */
+    /** Returns true if the last step had an exception, a lost or changed message, a deadlock or a data race. */
     boolean stepFailed() {
         return world.cluster().failure() != null || world.cluster().changedMessage() != null
                 || !world.cluster().lostMessages().isEmpty()
-                || world.cluster().deadlock() != null;
+                || world.cluster().deadlock() != null || world.cluster().race() != null;
     }
 
     private Violation afterStep(int monitor, int acted, boolean eventful) {
@@ -155,10 +159,10 @@ final class Monitors {
     /** Records which monitors had something to check. */
     void end() {
         for (int i = 0; i < monitors.length; i++) {
-            if (!judged[i] && monitors[i] != null) {
-                Monitor monitor = monitors[i];
-                boolean blank = ((ObservedCluster) shown[i]).blank();
-                judged[i] = !blank && ask(i, true, monitor::judged);
+            boolean blank = shown[i] instanceof ObservedCluster observed && observed.blank();
+            if (monitors[i] != null && !blank && ask(i, true, monitors[i]::judged)) {
+                judged[i] = true;
+                world.port().remark(new Remark(Remark.Topic.CHECKED, invariants.get(i).id()));
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.strategy.AtTimers;
 import dev.heddle.harness.strategy.FewFaults;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.InSimulatedTime;
@@ -25,7 +26,7 @@ import java.util.Optional;
 public record NumberedExecution(long seed, long number) {
     /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
     enum Part {
-        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES
+        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS
     }
 
     /** Returns the generator for all choices of the strategy. */
@@ -58,8 +59,9 @@ public record NumberedExecution(long seed, long number) {
                 limits.timed() && target.workload() != Workload.NONE ? ending.nanos() : 0);
     }
 
-    private Strategy timed(Strategy strategy, Preferences preferences) {
-        return new InSimulatedTime(strategy, rng(Part.TIMES), preferences.reaction());
+    private Strategy timed(WithEnd strategy, Preferences preferences) {
+        return AtTimers.sometimes(
+                new InSimulatedTime(strategy, rng(Part.TIMES), preferences.reaction()), strategy, rng(Part.TIMERS));
     }
 
     /** Runs the execution. */

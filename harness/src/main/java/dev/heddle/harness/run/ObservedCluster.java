@@ -3,10 +3,13 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Remark;
 import java.util.List;
 
 /** A wrapper that records whether a monitor got any data to check. */
@@ -22,6 +25,10 @@ final class ObservedCluster implements Cluster {
     /** Returns true if the monitor asked for states or commands and never got any. */
     boolean blank() {
         return looked && !shown;
+    }
+
+    boolean hasShownData() {
+        return shown;
     }
 
     private <T> T record(T value, boolean present) {
@@ -121,5 +128,30 @@ final class ObservedCluster implements Cluster {
     @Override
     public long lastFaultNanos() {
         return cluster.lastFaultNanos();
+    }
+
+    @Override
+    public DataRace race() {
+        return record(cluster.race(), true);
+    }
+
+    @Override
+    public List<Leftover> leftovers() {
+        return cluster.leftovers();
+    }
+
+    @Override
+    public List<Object> otherActors(int node) {
+        return cluster.otherActors(node);
+    }
+
+    @Override
+    public void remark(Remark remark) {
+        cluster.remark(remark);
+    }
+
+    @Override
+    public boolean ranApplication() {
+        return cluster.ranApplication();
     }
 }

@@ -1,9 +1,11 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,6 +46,11 @@ public interface TargetFactory {
 
     /** Returns the options in display order. */
     List<Option> options();
+
+    /** Returns the classes of the targets, if they record which code has run. */
+    default Optional<CodeUnderTest> code() {
+        return Optional.empty();
+    }
 
     /** Returns the bugs in display order. */
     List<Bug> bugs();

@@ -57,8 +57,7 @@ public final class WithEnd implements Strategy {
     public Action choose(World world) {
         // A schedule in simulated time does not list boots, so its replay could not settle between two of them.
         boolean booting = world.simulated() && world.deliveries() < world.size();
-        boolean over = world.readiness().reached() && world.readiness().deliveries() >= deliveries || outOfTime(world);
-        Action chosen = over && !booting ? null : before.choose(world);
+        Action chosen = isOver(world) && !booting ? null : before.choose(world);
         return chosen == null ? settle : chosen;
     }
 
@@ -70,5 +69,10 @@ public final class WithEnd implements Strategy {
     @Override
     public boolean outOfTime(World world) {
         return world.readiness().reached() && world.readiness().elapsedNanos() >= nanos;
+    }
+
+    /** Returns true if a limit has been reached. */
+    boolean isOver(World world) {
+        return world.readiness().reached() && world.readiness().deliveries() >= deliveries || outOfTime(world);
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.harness.suite;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.StableText;
 import java.util.List;
@@ -43,6 +44,9 @@ public record TestFailure(String type, String message, String place, List<String
     public static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> places) {
         if (thrown == null) {
             return new TestFailure("failure", "", "", List.of(), List.of());
+        } else if (thrown instanceof DataRace.DataRaceError error) {
+            DataRace race = error.race();
+            return new TestFailure(DataRace.INVARIANT, race.description(), race.places(), race.stacks(), List.of());
         }
         List<Throwable> chain = CauseChain.distinct(thrown);
         Function<Throwable, String> placeOf = one -> places.apply(one.getStackTrace());
@@ -88,9 +92,9 @@ public record TestFailure(String type, String message, String place, List<String
         return place.isEmpty() ? "" : " (at " + place + ")";
     }
 
-    /** Returns the type and the message, followed by a line for each cause. */
+    /** Returns the type and the message, followed by a line for each cause, or by the stacks of a race. */
     public List<String> lines() {
-        return Stream.concat(Stream.of(text(type, message)), causes.stream()).toList();
+        return isRace() ? linesWithStack() : Stream.concat(Stream.of(text(type, message)), causes.stream()).toList();
     }
 
     /** Returns the type and the message, the stack, and the causes. */
@@ -102,5 +106,10 @@ public record TestFailure(String type, String message, String place, List<String
     public Violation violation() {
         return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
                 text(type, message) + at(place) + causes.stream().map(", "::concat).collect(Collectors.joining()));
+    }
+
+    /** Returns true if the test has passed its own assertions, but had a data race. */
+    public boolean isRace() {
+        return type.equals(DataRace.INVARIANT);
     }
 }

@@ -1,10 +1,13 @@
 package dev.heddle.harness.suite;
 
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Tests as the program of a simulated JVM. It serves one execution at a time. */
@@ -14,6 +17,10 @@ public final class TestProgram {
 
     /** The number of steps after which a test counts as a livelock. They take some seconds. */
     public static final long MAX_STEPS = 5_000_000;
+
+    /** The ends of the folders and jars in which builds keep their tests. */
+    private static final Pattern OF_TESTS =
+            Pattern.compile("(/(test|it)-classes|/test(Fixtures)?|/\\w+Test|-(tests?|test-fixtures)\\.jar!)/$");
 
     private final Class<?> type;
     private final TestFramework framework;
@@ -73,6 +80,24 @@ public final class TestProgram {
                 .filter(frame -> frame.getLineNumber() > 0 && application.test(frame.getClassName()))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
                 .findFirst().orElse("");
+    }
+
+    /**
+     * Returns true if one side of a race is in the code of the tests. That includes a test which calls into an actor's
+     * objects, as white-box tests do.
+     */
+    public boolean takesPartIn(DataRace race) {
+        boolean withActor = race.sides().size() == 1 || race.sides().stream().anyMatch(DataRace.Side::inActor);
+        return race.sides().stream().anyMatch(side -> side.stack().stream()
+                .limit(withActor && !side.inActor() ? Long.MAX_VALUE : 1)
+                .anyMatch(frame -> isTestCode(frame.getClassName())));
+    }
+
+    private boolean isTestCode(String className) {
+        String resource = className.replace('.', '/') + ".class";
+        String url = Objects.toString(loader().getResource(resource), "");
+        return (className + "$").startsWith(type.getName() + "$")
+                || OF_TESTS.matcher(url.substring(0, Math.max(0, url.length() - resource.length()))).find();
     }
 
     /** Returns the description of a test's failure. */

@@ -1,7 +1,10 @@
 package dev.heddle.harness.suite;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.invariant.Remark;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +37,8 @@ public final class TestProgress {
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
     private Throwable hang;
+    private Throwable race;
+    private final Set<Remark> remarks = new HashSet<>();
     private String deadlock;
 
     /** The last call that was refused with an ordinary exception, and true if the running test has made it. */
@@ -91,6 +96,9 @@ public final class TestProgress {
         } else if (hang != null) {
             reason = hang;
             actual = TestResult.Status.FAILED;
+        } else if (race != null && status == TestResult.Status.PASSED) {
+            reason = race;
+            actual = TestResult.Status.FAILED;
         }
         results.merge(test, new TestResult(actual, reason, uncontrolled, firstStep, stepOf(reason)),
                 (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
@@ -101,6 +109,7 @@ public final class TestProgress {
         running = null;
         uncontrolled = null;
         hang = null;
+        race = null;
         deadlock = null;
         deniedNow = false;
         caught.clear();
@@ -142,6 +151,18 @@ public final class TestProgress {
         caught(where);
     }
 
+    /** Fails the test that finishes next, unless it has a failure of its own. */
+    public synchronized void raced(DataRace found) {
+        if (race == null) {
+            race = new DataRace.DataRaceError(found);
+            caught(race);
+        }
+    }
+
+    public synchronized void remark(Collection<Remark> more) {
+        remarks.addAll(more);
+    }
+
     /** Records a deadlock for the test that finishes next. The test does not fail, as it may expect the deadlock. */
     public synchronized void deadlocked(String description) {
         deadlock = deadlock == null ? description : deadlock;
@@ -162,8 +183,8 @@ public final class TestProgress {
      */
     public synchronized void ended(boolean returned) {
         complete = returned;
-        if (uncontrolled != null || hang != null) {
-            finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, null);
+        if (uncontrolled != null || hang != null || race != null) {
+            finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, race);
         }
         over = true;
     }
@@ -213,5 +234,9 @@ public final class TestProgress {
     /** Returns the result of a test, or null if it has none. */
     public synchronized TestResult result(String test) {
         return results.get(test);
+    }
+
+    public synchronized List<Remark> remarks() {
+        return List.copyOf(remarks);
     }
 }

@@ -14,12 +14,18 @@ import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.random.NodeRandom;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The interface through which the adapter of the system under test reports events and reads the clock and random
@@ -34,6 +40,7 @@ public final class Port {
     private final FailureTracker failures;
     private final StepContext context;
     private final ApplicationLog log;
+    private final Set<Remark> remarks = new HashSet<>();
 
     Port(
             Endpoints endpoints, PendingEvents pendingEvents, ClientHistory clients, FailureTracker failures,
@@ -145,6 +152,23 @@ public final class Port {
         failures.deadlocked(deadlock);
     }
 
+    /** Reports a data race that counts as a failure. */
+    public void raced(DataRace race) {
+        failures.raced(race);
+    }
+
+    /** Records a remark for the summary of the search. */
+    public void remark(Remark remark) {
+        remarks.add(remark);
+    }
+
+    /** Returns the remarks since the last call, which include those about the start of the system. */
+    public SortedSet<Remark> takeRemarks() {
+        SortedSet<Remark> taken = new TreeSet<>(remarks);
+        remarks.clear();
+        return taken;
+    }
+
     /** Reports an answer to a client. */
     public void respond(Response response) {
         Node node = response.from().node();
@@ -192,6 +216,8 @@ public final class Port {
     /** Reports a call that was refused with an ordinary exception. The execution is rejected if that is not caught. */
     public void refused(UncontrolledBehavior refusal) {
         failures.refused(refusal);
+        // Without the name of the actor or thread, so that all nodes with the same code have one line.
+        remark(new Remark(Remark.Topic.REFUSED, refusal.what().split(" ", 2)[1]));
     }
 
     /** Returns the {@linkplain #refused refusals} of this execution, the latest last. */

@@ -33,7 +33,15 @@ public final class Preemptions {
      */
     private static final double UNSHARED_FACTOR = 0.1;
 
+    /** The operations at one place in one step after which preemptions there become rarer, as in a loop. */
+    private static final int FEW_OPERATIONS = 4;
+    /** The further preemptions of an execution that are aimed at conflicts, and their probability at a new place. */
+    private static final int MAX_AIMED = 24;
+    private static final LogUniform AIMED_CHANCE = new LogUniform(0.05, 0.8);
+
     private final World world;
+    /** The number of aimed preemptions at each place. Each halves the probability of the next one there. */
+    private final Map<String, Integer> aimedAt = new HashMap<>();
     private final Set<Planned> planned = new LinkedHashSet<>();
     /** The planned preemptions by their places. An order of a test class has hundreds, and each operation asks. */
     private final Map<String, List<Planned>> plannedAt = new HashMap<>();
@@ -43,8 +51,22 @@ public final class Preemptions {
     private Rng rng;
     private double chance;
     private int left;
+    private double aimedChance;
+    private int aimedLeft;
     /** The time of the step before the current step, or -1 if a search must not preempt the current step. */
     private long beforeNanos;
+
+    /** The knowledge about the memory of an operation. */
+    public enum Sharing {
+        /** Only one actor, task or thread has touched it so far. */
+        NONE,
+        SHARED,
+        /**
+         * Two of them have touched the same object in close succession, and one has changed it. This is the near miss
+         * of TSVD (Li et al., SOSP 2019).
+         */
+        CONFLICTING
+    }
 
     private record Place(Endpoint owner, String place) {}
 
@@ -66,7 +88,9 @@ public final class Preemptions {
         planned.clear();
         plannedAt.clear();
         sharedVariables.clear();
+        aimedAt.clear();
         left = 0;
+        aimedLeft = 0;
     }
 
     /**
@@ -82,6 +106,8 @@ public final class Preemptions {
         rng = source;
         left = rng.chance(SHARE) ? 1 + rng.nextInt(MAX_PER_EXECUTION) : 0;
         chance = CHANCE.next(rng);
+        aimedLeft = left == 0 ? 0 : MAX_AIMED;
+        aimedChance = 0;
     }
 
     void plan(Preempt event) {
@@ -108,25 +134,27 @@ public final class Preemptions {
 
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
     public boolean arePossible() {
-        return left > 0 || !planned.isEmpty() || world.deviations().needOperations();
+        return left + aimedLeft > 0 || !planned.isEmpty() || world.deviations().needOperations();
     }
 
     /**
      * Called before an operation. Returns true if the running code has to stop there.
      *
-     * @param shared true if others are known to touch the same memory
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */
-    public boolean reach(Endpoint owner, String place, boolean shared, BooleanSupplier canStop) {
-        if (world.deviations().preempts(owner, place, shared, canStop)) {
+    public boolean reach(Endpoint owner, String place, Sharing sharing, BooleanSupplier canStop) {
+        if (world.deviations().preempts(owner, place, sharing != Sharing.NONE, canStop)) {
             return true;
         } else if (isPlanned(owner, place)) {
             return canStop.getAsBoolean();
-        } else if (left == 0 || beforeNanos < 0) {
+        } else if (left + aimedLeft == 0 || beforeNanos < 0) {
             return false;
         }
         int occurrence = reached.merge(new Place(owner, place), 1, Integer::sum);
-        if (!rng.chance(shared ? chance : chance * UNSHARED_FACTOR) || !world.model().hasWorkSoon()) {
+        boolean aimed = sharing == Sharing.CONFLICTING && aimedLeft > 0;
+        double probability = aimed ? aimedChance(place) : sharing == Sharing.NONE ? chance * UNSHARED_FACTOR : chance;
+        if (!aimed && left == 0 || !rng.chance(probability * FEW_OPERATIONS / Math.max(FEW_OPERATIONS, occurrence))
+                || !world.model().hasWorkSoon()) {
             return false;
         }
         Preempt preempt = new Preempt(owner.name(), place, occurrence);
@@ -134,9 +162,19 @@ public final class Preemptions {
         if (event == null || !canStop.getAsBoolean()) {
             return false;
         }
-        left--;
+        if (aimed) {
+            aimedLeft--;
+            aimedAt.merge(place, 1, Integer::sum);
+        } else {
+            left--;
+        }
         world.history().insertBeforeStep(event);
         return true;
+    }
+
+    private double aimedChance(String place) {
+        aimedChance = aimedChance == 0 ? AIMED_CHANCE.next(rng) : aimedChance;
+        return aimedChance / (1 << aimedAt.getOrDefault(place, 0));
     }
 
     private boolean isPlanned(Endpoint owner, String place) {

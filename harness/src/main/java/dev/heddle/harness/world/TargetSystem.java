@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.StableText;
+import java.util.List;
 
 /**
  * The actor system under test. Each coordinator has one.
@@ -64,6 +65,11 @@ public interface TargetSystem extends AutoCloseable {
 
     /** Returns the state of a node that is up, or null if the scenario defines no view. */
     NodeView view(Node node);
+
+    /** Returns the states of the actors that the view of a running node does not show. */
+    default List<Object> otherActors(Node node) {
+        return List.of();
+    }
 
     /**
      * Returns true if an actor waits in the middle of a handler.

@@ -56,6 +56,7 @@ public final class World {
     private final Network network;
     private final Timers timers = new Timers();
     private final Preemptions preemptions = new Preemptions(this);
+    private final Census census = new Census(this);
     private final Readiness readiness;
     private final FairEnd fairEnd;
     private final Port port;
@@ -96,6 +97,7 @@ public final class World {
         readiness.set(true);
         failures.clear();
         preemptions.clear();
+        census.clear();
         operator.startedFirst = 0;
         cluster.forget();
     }
@@ -349,5 +351,9 @@ public final class World {
             busy = channel(i).to() == timer.owner();
         }
         return busy;
+    }
+
+    public Census census() {
+        return census;
     }
 }

@@ -4,10 +4,13 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Remark;
 import java.util.List;
 
 /** A world as its invariants read it. */
@@ -123,5 +126,26 @@ final class WorldView implements Cluster {
     @Override
     public boolean connected(int from, int to) {
         return !world.network().isCut(world.nodes().get(from), world.nodes().get(to));
+    }
+
+    @Override
+    public DataRace race() {
+        return world.failures.race();
+    }
+
+    @Override
+    public List<Leftover> leftovers() {
+        return world.census().leftovers();
+    }
+
+    @Override
+    public List<Object> otherActors(int node) {
+        Node read = world.nodes().get(node);
+        return read.up() ? world.system.otherActors(read) : List.of();
+    }
+
+    @Override
+    public void remark(Remark remark) {
+        world.port().remark(remark);
     }
 }

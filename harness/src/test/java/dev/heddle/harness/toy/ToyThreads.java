@@ -6,6 +6,7 @@ import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.thread.ExecutionThreads.Waiter;
+import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,8 @@ public final class ToyThreads {
     /** Marks an operation on shared memory, before which the running code may be preempted. */
     public void reach(String place) {
         Endpoint owner = world.port().running();
-        if (world.preemptions().arePossible() && world.preemptions().reach(owner, place, true, () -> true)) {
+        if (world.preemptions().arePossible()
+                && world.preemptions().reach(owner, place, Preemptions.Sharing.SHARED, () -> true)) {
             preempted++;
             try {
                 suspend(resume -> world.port().ready(new Resumption(owner, place), resume));

@@ -2,6 +2,7 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Violation;
 import java.time.Duration;
@@ -17,7 +18,7 @@ public final class GeneralInvariants {
 
     /** Returns the invariants that hold in every system; they are checked unless the user skips them. */
     public static List<Invariant> all() {
-        return List.of(new NoChangedMessage(), new NoUncaughtException(), new NoDeadlock());
+        return List.of(new NoChangedMessage(), new NoUncaughtException(), new NoDeadlock(), new NoDataRace());
     }
 
     /** Returns {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */
@@ -76,6 +77,17 @@ public final class GeneralInvariants {
     /** Returns an invariant that is checked when the fair end is over, and depends on the execution's history. */
     public static Invariant eventually(String id, Supplier<FairEndMonitor> property) {
         return new Eventually(id, property);
+    }
+
+    /**
+     * Returns {@code no-leaks}: when the fair end is over, no node has more than some {@link Leftover}s of one origin.
+     */
+    public static Invariant noLeaks(int allowed) {
+        return eventually("no-leaks", (Cluster cluster) -> cluster.leftovers().stream()
+                .filter(left -> left.count() > allowed).findFirst()
+                .map(left -> new Violation("no-leaks", List.of(left.node()), left.what().replace(' ', '-'),
+                        left.count() + " " + left.what() + " are left, but only " + allowed + " are allowed"))
+                .orElse(null));
     }
 
     /** Returns a liveness property that must become true within a time after faults have stopped. */

@@ -48,6 +48,7 @@ final class Collector implements SimulatedProcess.Resource {
             return;
         }
         List<Watched> all = watched;
+        SimulatedProcess.current().jvm().forgetAccesses();
         SimulatedJvm.runOutside(() -> collectReally(all));
         watched = all.stream().filter(one -> one.object != null).collect(Collectors.toCollection(ArrayList::new));
         waiting.signal();

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.SimulatedProcess;
@@ -108,6 +109,11 @@ public final class SocketCalls {
         @Override
         public Node node() {
             return process.node();
+        }
+
+        @Override
+        public void connected(Census.Item connection) {
+            process.track("connections", connection);
         }
 
         @Override

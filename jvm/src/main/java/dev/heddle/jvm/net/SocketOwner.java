@@ -1,6 +1,7 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.Census;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 
@@ -14,6 +15,9 @@ public interface SocketOwner {
     Node node();
 
     WaitQueue newWaitQueue();
+
+    /** Records a new connection, which leaks if it stays open. */
+    void connected(Census.Item connection);
 
     /**
      * Called when the process connects to an address that {@linkplain TcpNetwork#mayBeReal may be real}. Returns true

@@ -1,7 +1,6 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
-
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -94,6 +93,7 @@ final class SocketState {
 
     private void attach(Connection own) {
         connection = own;
+        host.connected(() -> !closed);
         own.onChange(this::changed);
         own.keepAlive = options::keepAlive;
     }

@@ -1,14 +1,12 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.SpecialCase;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassWriter;
@@ -38,7 +36,7 @@ public final class ClassRewriter implements Opcodes {
     private final CallSites callSites;
     private final EnumConstants enums;
     private final StaticFields statics;
-    private final PreemptionPoints points;
+    private final PollingPoints polls;
 
     /** The amount of code that is added to a method. It is reduced until the method fits the limits of the JVM. */
     private enum Detail {
@@ -58,7 +56,7 @@ public final class ClassRewriter implements Opcodes {
         callSites = new CallSites(handlers, classes, Code::call);
         enums = new EnumConstants(handlers, classes);
         statics = new StaticFields(handlers, classes, enums);
-        points = new PreemptionPoints(handlers, classes);
+        polls = new PollingPoints(handlers, classes);
     }
 
     /**
@@ -104,8 +102,10 @@ public final class ClassRewriter implements Opcodes {
             // Older classes cannot have classes as constants.
             type.version = V1_5;
         }
-        MethodReferences.expand(type, callSites::intercepts);
         Scope scope = classes.scope(type.name);
+        // Deserialization finds a lambda by the name of its method, so that name must not change.
+        MethodReferences.expand(type, (target, serializable) -> callSites.intercepts(target)
+                || scope == Scope.APPLICATION && !serializable && PreemptionPoints.isAccess(target));
         boolean perProcess = statics.arePerProcess(type);
         if (enums.belongsToProcess(type.name)) {
             enums.rewrite(type);
@@ -140,11 +140,11 @@ public final class ClassRewriter implements Opcodes {
         if ((method.access & ACC_SYNCHRONIZED) != 0) {
             synchronizeByBlock(type, method, applicationOrLibrary);
         }
-        if (scope == Scope.APPLICATION && detail == Detail.FULL) {
-            points.markPreemptions(type, method);
+        if (classes.scope(type.name) == Scope.APPLICATION && detail == Detail.FULL) {
+            new PreemptionPoints(handlers, classes, type, method).mark();
         }
         if (applicationOrLibrary && detail == Detail.FULL) {
-            points.markLoops(method);
+            polls.mark(method);
         }
         statics.divertAccesses(type, method);
         callSites.rewrite(type, method);

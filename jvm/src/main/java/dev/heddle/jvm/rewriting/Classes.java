@@ -116,4 +116,10 @@ public final class Classes {
         }
         return field(type.superName, instruction);
     }
+
+    /** Returns true for a volatile field of the application or a library, and for a volatile variable of Scala. */
+    boolean isVolatile(FieldInsnNode access) {
+        Declared field = field(access);
+        return field != null ? field.is(Opcodes.ACC_VOLATILE) : access.owner.startsWith("scala/runtime/Volatile");
+    }
 }

@@ -191,4 +191,8 @@ final class Code implements Opcodes {
         }
         return next;
     }
+
+    static boolean isVirtual(MethodInsnNode call) {
+        return call.getOpcode() == INVOKEVIRTUAL || call.getOpcode() == INVOKEINTERFACE;
+    }
 }

@@ -11,6 +11,10 @@ import org.objectweb.asm.Type;
 
 /** The methods that rewritten code calls. */
 public final class Handlers {
+    /** The flags of an access to a field. */
+    public static final int WRITES = 1;
+    public static final int VOLATILE = 2;
+
     /** The handlers that have no {@link Intercept} annotation, and are found by their names. */
     enum Fixed {
         IS_SIMULATED("isSimulated"),
@@ -32,7 +36,10 @@ public final class Handlers {
         PASS("pass"),
         TICK("tick"),
         OPERATION("operation"),
-        ACCESS("access");
+        ACCESS("access"),
+        ELEMENT("element"),
+        USE("use"),
+        CREATED("created");
 
         private final String method;
 

@@ -23,7 +23,6 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
@@ -268,7 +267,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 owner.rewriter().rewriteOfChildLoader(type);
             }
         }
-        MethodReferences.expand(type, callSites::intercepts);
+        MethodReferences.expand(type, (target, serializable) -> callSites.intercepts(target));
         for (MethodNode method : type.methods) {
             callSites.rewrite(type, method);
         }

@@ -30,6 +30,8 @@ public interface Memory {
 
     boolean compareAndSetLong(Object object, long offset, long expected, long value);
 
+    boolean getBoolean(Object object, long offset);
+
     void putBoolean(Object object, long offset, boolean value);
 
     Object staticFieldBase(Field field);

@@ -1,10 +1,13 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.SpecialCase;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -12,189 +15,203 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Marks the places at which a method can be preempted, and the places at which it may be waiting in a loop. */
+/**
+ * Marks the places at which one method can be preempted: locks, sends, operations of concurrent classes, and accesses
+ * to fields, arrays, collections and other mutable objects.
+ */
 final class PreemptionPoints implements Opcodes {
-    private static final Pattern COLLECTION = Pattern.compile(
-            "java/util/\\w*(Map|Set|List|Queue|Deque|Collection)|scala/collection/mutable/.*");
+
+    /** The types through which code uses collections, and other objects that are not thread-safe. */
+    private static final Pattern MUTABLE = Pattern.compile("java/util/\\w*(Map|Set|List|Queue|Deque|Collection|Iterator"
+            + "|Calendar)|java/lang/(Iterable|StringBuilder|Appendable)|java/text/\\w*Format|java/util/regex/Matcher"
+            + "|java/security/MessageDigest|scala/collection/(mutable/.*|Iterator|Iterable\\w*|(Map|Set|Seq)(Ops)?)");
+    /** The descriptors of the constructors and factories that copy a collection. */
+    private static final Pattern COPYING = Pattern.compile("\\(Ljava/util/(Collection|Map);\\).*");
     /** The classes that hold a local {@code var} which a Scala function has captured. */
     private static final Pattern CAPTURED_VARIABLE = Pattern.compile("scala/runtime/\\w+Ref");
-    private static final Set<String> POLLED =
-            Set.of("java/util/Queue", "java/util/Deque", "java/util/Map", "java/lang/Thread");
+    private static final String BUILDER = "java/lang/StringBuilder";
+    private static final Type OBJECT = Type.getType(Object.class);
     /** The types on the stack of the elements that the instructions from IASTORE to SASTORE write. */
     private static final List<Type> ELEMENTS = List.of(Type.INT_TYPE, Type.LONG_TYPE, Type.FLOAT_TYPE, Type.DOUBLE_TYPE,
-            Type.getType(Object.class), Type.INT_TYPE, Type.INT_TYPE, Type.INT_TYPE);
+            OBJECT, Type.INT_TYPE, Type.INT_TYPE, Type.INT_TYPE);
 
     private final Handlers handlers;
     private final Classes classes;
+    private final MethodNode method;
+    private final String file;
+    /** For each object whose constructor has not been called yet, true if a copy of it stays on the stack. */
+    private final Deque<Boolean> allocations = new ArrayDeque<>();
+    private String place;
+    /** True in a constructor that must not pass on its object, because it has not called that of its superclass. */
+    private boolean beforeSuper;
+    /** The number of string concatenations that have begun and not ended. Their builders are not shared. */
+    private int concatenations;
+    /** Facts about the current line so far. */
+    private boolean usesPrivateArray;
+    private boolean updatesElement;
 
-    PreemptionPoints(Handlers handlers, Classes classes) {
+    PreemptionPoints(Handlers handlers, Classes classes, ClassNode type, MethodNode method) {
         this.handlers = handlers;
         this.classes = classes;
+        this.method = method;
+        file = (type.sourceFile != null ? type.sourceFile : type.name.substring(type.name.lastIndexOf('/') + 1))
+                .replace(' ', '_');
+        place = file + ":0";
+        beforeSuper = method.name.equals("<init>");
     }
 
-    /** Marks the end of each loop, and the operations by which a loop can notice another thread or the time. */
-    void markLoops(MethodNode method) {
+    /** Returns true for a method reference such as {@code list::add}, which needs a place of its own. */
+    static boolean isAccess(Handle target) {
+        return target.getTag() != H_INVOKESTATIC && MUTABLE.matcher(target.getOwner()).matches();
+    }
+
+    static boolean isConcurrent(String owner) {
+        return SpecialCase.CONCURRENT.appliesTo(owner) && !SpecialCase.TIME_VALUE.appliesTo(owner);
+    }
+
+    /** Marks the places, and the creation of mutable objects. An initializer is never preempted. */
+    void mark() {
         AbstractInsnNode[] code = method.instructions.toArray();
-        BitSet polls = new BitSet();
-        BitSet loopEnds = new BitSet();
-        BitSet pollingLoops = new BitSet();
+        BitSet loops = new BitSet();
         for (int i = 0; i < code.length; i++) {
-            polls.set(i, isPoll(code[i]));
-            int target = code[i] instanceof JumpInsnNode jump ? method.instructions.indexOf(jump.label) : i;
-            loopEnds.set(i, target < i);
-            if (target < i && polls.length() > target) {
-                pollingLoops.set(target, i + 1);
+            if (code[i] instanceof JumpInsnNode jump) {
+                loops.set(Math.min(i, method.instructions.indexOf(jump.label)), i);
             }
         }
-        int place = method.name.hashCode();
         for (int i = 0; i < code.length; i++) {
-            AbstractInsnNode instruction = code[i];
-            if (showsProgress(instruction, pollingLoops.get(i))) {
-                method.instructions.insertBefore(instruction, atPlace(Handlers.Fixed.PASS, place++));
+            follow(code[i]);
+            if (!method.name.equals("<clinit>")) {
+                method.instructions.insertBefore(code[i], before(code[i], loops.get(i)));
             }
-            if (loopEnds.get(i)) {
-                method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.REPEAT)));
-            } else if (polls.get(i)) {
-                method.instructions.insertBefore(instruction, atPlace(Handlers.Fixed.POLL, place++));
-            } else if (instruction instanceof MethodInsnNode call && call.name.equals("nanoTime")) {
-                method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.TICK)));
+            if (code[i] instanceof MethodInsnNode call && creates(call)) {
+                method.instructions.insert(call, call(Handlers.Fixed.CREATED, new InsnNode(DUP)));
             }
         }
     }
 
-    private InsnList atPlace(Handlers.Fixed handler, int place) {
-        return Code.of(new IntInsnNode(BIPUSH, (byte) place), Code.call(handlers.get(handler)));
-    }
-
-    private boolean showsProgress(AbstractInsnNode instruction, boolean inPollingLoop) {
-        if (instruction.getOpcode() == PUTFIELD || instruction.getOpcode() == PUTSTATIC) {
-            return inPollingLoop || isVolatile((FieldInsnNode) instruction);
+    private void follow(AbstractInsnNode instruction) {
+        if (instruction instanceof LineNumberNode line) {
+            place = file + ":" + line.line;
+            usesPrivateArray = false;
+            updatesElement = false;
         }
-        return inPollingLoop && (instruction.getOpcode() == GOTO || instruction.getOpcode() == IINC);
-    }
-
-    private boolean isVolatile(FieldInsnNode access) {
-        Classes.Declared field = classes.field(access);
-        return field != null ? field.is(ACC_VOLATILE) : isCaptured(access) && access.owner.contains("Volatile");
-    }
-
-    private boolean isPoll(AbstractInsnNode instruction) {
-        if (instruction.getOpcode() == GETFIELD || instruction.getOpcode() == GETSTATIC) {
-            return isVolatile((FieldInsnNode) instruction);
-        }
-        return instruction.getOpcode() == MONITORENTER || instruction instanceof MethodInsnNode call && isVirtual(call)
-                && (isConcurrent(call.owner) || POLLED.contains(call.owner));
-    }
-
-    /**
-     * Marks locks, sends, operations of concurrent classes, and accesses to fields and collections. Marks accesses to
-     * arrays only on lines such as {@code count[0]++}, so that loops over arrays keep their speed.
-     */
-    void markPreemptions(ClassNode type, MethodNode method) {
-        String file = type.sourceFile != null ? type.sourceFile : type.name.substring(type.name.lastIndexOf('/') + 1);
-        String place = file.replace(' ', '_') + ":0";
-        boolean usesFirstElement = false;
-        for (AbstractInsnNode instruction : method.instructions.toArray()) {
-            if (instruction instanceof LineNumberNode line) {
-                place = file.replace(' ', '_') + ":" + line.line;
-                usesFirstElement = false;
-            } else if (instruction instanceof FieldInsnNode field) {
-                method.instructions.insertBefore(instruction, before(method, field, place));
-            } else if (instruction instanceof MethodInsnNode call && !call.name.equals("<init>")) {
-                method.instructions.insertBefore(instruction, before(method, call, place));
-            } else if (instruction.getOpcode() == MONITORENTER) {
-                method.instructions.insertBefore(instruction, operation(true, place));
-            } else if (instruction.getOpcode() == ICONST_0) {
-                usesFirstElement |= mayLoadArray(instruction.getPrevious());
-            } else if (usesFirstElement) {
-                method.instructions.insertBefore(instruction, beforeElement(method, instruction.getOpcode(), place));
-            }
+        switch (instruction.getOpcode()) {
+            case NEW -> allocations.push(Code.instructionAt(instruction.getNext()).getOpcode() == DUP);
+            case NEWARRAY, ANEWARRAY -> usesPrivateArray = true;
+            case GETSTATIC -> usesPrivateArray |= ((FieldInsnNode) instruction).name.startsWith("$SwitchMap");
+            case DUP2 -> updatesElement = true;
+            case ICONST_0 -> updatesElement |= instruction.getNext().getOpcode() != ISTORE;
+            default -> {}
         }
     }
 
-    /** Returns true if an instruction loads a variable that may hold an array. A new array is not shared yet. */
-    private static boolean mayLoadArray(AbstractInsnNode instruction) {
-        return instruction instanceof FieldInsnNode field
-                ? field.desc.startsWith("[")
-                : instruction != null && instruction.getOpcode() == ALOAD;
+    /** Returns true if a call leaves a new mutable object on the stack. */
+    private boolean creates(MethodInsnNode call) {
+        if (call.owner.equals(BUILDER) && call.name.equals("toString")) {
+            concatenations = Math.max(0, concatenations - 1);
+        }
+        if (!call.name.equals("<init>")) {
+            return call.owner.matches("scala/collection/mutable/\\w+\\$") && call.name.matches("empty|apply")
+                    && call.desc.endsWith(";");
+        } else if (allocations.isEmpty()) {
+            beforeSuper = false;
+            return false;
+        }
+        int next = Code.instructionAt(call.getNext()).getOpcode();
+        boolean concatenates =
+                call.owner.equals(BUILDER) && !Set.of(ASTORE, PUTFIELD, PUTSTATIC, ARETURN).contains(next);
+        concatenations += concatenates ? 1 : 0;
+        return allocations.pop() && !concatenates && MUTABLE.matcher(call.owner).matches();
+    }
+
+    /** In loops, marks arrays only on lines such as {@code counts[i]++}, so that computations keep their speed. */
+    private InsnList before(AbstractInsnNode instruction, boolean inLoop) {
+        if (instruction instanceof FieldInsnNode field) {
+            return beforeField(field);
+        } else if (instruction instanceof MethodInsnNode call) {
+            return beforeCall(call);
+        } else if (instruction.getOpcode() == MONITORENTER) {
+            return call(Handlers.Fixed.OPERATION, flag(true));
+        }
+        return usesPrivateArray || inLoop && !updatesElement ? Code.of() : beforeElement(instruction.getOpcode());
     }
 
     /** Returns no code unless the instruction reads or writes an element of an array. */
-    private InsnList beforeElement(MethodNode method, int opcode, String place) {
-        Type array = Type.getType(Object.class);
+    private InsnList beforeElement(int opcode) {
         if (opcode >= IALOAD && opcode <= SALOAD) {
-            return Code.withCopies(method, List.of(array, Type.INT_TYPE), 1,
-                    access("[" + ELEMENTS.get(opcode - IALOAD), place));
+            return call(Handlers.Fixed.ELEMENT, new InsnNode(DUP2), flag(false));
         } else if (opcode >= IASTORE && opcode <= SASTORE) {
-            Type element = ELEMENTS.get(opcode - IASTORE);
-            return Code.withCopies(method, List.of(array, Type.INT_TYPE, element), 1, access("[" + element, place));
+            return Code.withCopies(method, List.of(OBJECT, Type.INT_TYPE, ELEMENTS.get(opcode - IASTORE)), 2,
+                    call(Handlers.Fixed.ELEMENT, flag(true)));
         }
         return Code.of();
     }
 
-    private InsnList before(MethodNode method, FieldInsnNode instruction, String place) {
+    private InsnList beforeField(FieldInsnNode instruction) {
         Classes.Declared field = classes.field(instruction);
-        boolean mutable = field != null ? !field.is(ACC_FINAL | ACC_SYNTHETIC) : isCaptured(instruction);
-        // A constructor must not pass on its object before it has called the constructor of the superclass.
-        if (!mutable || method.name.equals("<init>") || instruction.name.equals("MODULE$")) {
+        boolean mutable = field != null
+                ? !field.is(ACC_FINAL | ACC_SYNTHETIC)
+                : instruction.name.equals("elem") && CAPTURED_VARIABLE.matcher(instruction.owner).matches();
+        if (!mutable || beforeSuper || instruction.name.equals("MODULE$")) {
             return Code.of();
         }
-        String declaringClass = field != null ? field.type().name : instruction.owner;
-        InsnList access = access(declaringClass + "." + instruction.name, place);
-        Type owner = Type.getObjectType(instruction.owner);
-        return switch (instruction.getOpcode()) {
-            case GETFIELD -> Code.withCopies(method, List.of(owner), 1, access);
-            case PUTFIELD -> Code.withCopies(method, List.of(owner, Type.getType(instruction.desc)), 1, access);
-            default -> {
-                access.insert(new InsnNode(ACONST_NULL));
-                yield access;
-            }
-        };
+        int opcode = instruction.getOpcode();
+        int flags = (opcode == PUTFIELD || opcode == PUTSTATIC ? Handlers.WRITES : 0)
+                + (classes.isVolatile(instruction) ? Handlers.VOLATILE : 0);
+        String name = (field != null ? field.type().name : instruction.owner) + "." + instruction.name;
+        InsnList access = call(Handlers.Fixed.ACCESS, new LdcInsnNode(name), new InsnNode(ICONST_0 + flags));
+        if (opcode == PUTFIELD) {
+            return Code.withCopies(method, List.of(OBJECT, Type.getType(instruction.desc)), 1, access);
+        }
+        access.insert(new InsnNode(opcode == GETFIELD ? DUP : ACONST_NULL));
+        return access;
     }
 
-    private InsnList before(MethodNode method, MethodInsnNode call, String place) {
-        if (call.owner.startsWith("[")) {
+    private InsnList beforeCall(MethodInsnNode call) {
+        boolean mutable = MUTABLE.matcher(call.owner).matches() && !call.owner.endsWith("$");
+        if (mutable && call.name.matches("<init>|copyOf") && COPYING.matcher(call.desc).matches()) {
+            return use(call, List.of(OBJECT));
+        } else if (call.owner.startsWith("[") || call.name.equals("<init>")
+                || call.owner.equals(BUILDER) && concatenations > 0) {
             return Code.of();
         } else if (isConcurrent(call.owner)) {
-            return operation(true, place);
+            return call(Handlers.Fixed.OPERATION, flag(true));
         }
         Scope scope = classes.scope(call.owner);
         if (scope == Scope.FRAMEWORK) {
             // A send returns nothing. A method without parameters that returns something is a getter.
             boolean command = call.desc.endsWith(")V");
-            return command || !call.desc.startsWith("()") ? operation(command, place) : Code.of();
-        } else if (isVirtual(call) && (scope == Scope.LIBRARY || COLLECTION.matcher(call.owner).matches())) {
-            return Code.withCopies(method, Code.values(call.owner, call.desc, false), 1, access(call.owner, place));
+            return command || !call.desc.startsWith("()") ? call(Handlers.Fixed.OPERATION, flag(command)) : Code.of();
         }
-        return Code.of();
+        return Code.isVirtual(call) && (scope == Scope.LIBRARY || mutable)
+                ? use(call, Code.values(call.owner, call.desc, false))
+                : Code.of();
     }
 
-    private InsnList operation(boolean shared, String place) {
-        return Code.of(new InsnNode(shared ? ICONST_1 : ICONST_0), new LdcInsnNode(place),
-                Code.call(handlers.get(Handlers.Fixed.OPERATION)));
+    /** @param values the types on the stack, beginning with the object that is used */
+    private InsnList use(MethodInsnNode call, List<Type> values) {
+        InsnList use = call(Handlers.Fixed.USE, new LdcInsnNode(call.owner), new LdcInsnNode(call.name));
+        boolean hasKey = values.size() > 1 && values.get(1).getSort() == Type.OBJECT;
+        if (!hasKey) {
+            use.insert(new InsnNode(ACONST_NULL));
+        }
+        return Code.withCopies(method, values, hasKey ? 2 : 1, use);
     }
 
-    private InsnList access(String variable, String place) {
-        return Code.of(
-                new LdcInsnNode(variable), new LdcInsnNode(place), Code.call(handlers.get(Handlers.Fixed.ACCESS)));
+    private static InsnNode flag(boolean value) {
+        return new InsnNode(value ? ICONST_1 : ICONST_0);
     }
 
-    private static boolean isCaptured(FieldInsnNode field) {
-        return field.name.equals("elem") && CAPTURED_VARIABLE.matcher(field.owner).matches();
-    }
-
-    private static boolean isVirtual(MethodInsnNode call) {
-        return call.getOpcode() == INVOKEVIRTUAL || call.getOpcode() == INVOKEINTERFACE;
-    }
-
-    private static boolean isConcurrent(String owner) {
-        return SpecialCase.CONCURRENT.appliesTo(owner) && !SpecialCase.TIME_VALUE.appliesTo(owner);
+    /** Returns the call of a handler, whose last argument is the current place. */
+    private InsnList call(Handlers.Fixed handler, AbstractInsnNode... arguments) {
+        InsnList code = Code.of(arguments);
+        code.add(Code.of(new LdcInsnNode(place), Code.call(handlers.get(handler))));
+        return code;
     }
 }

@@ -1,8 +1,10 @@
 package dev.heddle.jvm.testing;
 
+import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;
+import dev.heddle.jvm.lines.BranchProbes;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.Classes;
 import dev.heddle.jvm.rewriting.RewriterOwner;
@@ -37,7 +39,14 @@ public final class RewritingLoader extends ClassLoader implements RewriterOwner 
         return PACKAGE;
     }
 
-    private Scope scope(String name) {
+    @Override
+    public ProjectSettings settings() {
+        return ProjectSettings.DEFAULT;
+    }
+
+    @Override
+    public Scope scope(String className) {
+        String name = className.replace('.', '/');
         return name.startsWith(PACKAGE) || generated.containsKey(name) ? Scope.APPLICATION : Scope.JDK;
     }
 
@@ -58,9 +67,10 @@ public final class RewritingLoader extends ClassLoader implements RewriterOwner 
     private Class<?> define(String name) {
         Class<?> loaded = findLoadedClass(name);
         if (loaded == null && scope(name.replace('.', '/')) == Scope.APPLICATION) {
-            byte[] bytes = rewriter.rewrite(bytes(name.replace('.', '/')));
+            byte[] bytes = rewriter.rewrite(BranchProbes.addTo(bytes(name.replace('.', '/'))));
             loaded = defineClass(name, bytes, 0, bytes.length);
             IdentityHashes.assignByName(loaded);
+            BranchProbes.of(loaded);
         }
         return loaded;
     }

@@ -31,6 +31,9 @@ final class Story implements StepListener {
             deadlock = world.cluster().deadlock();
             lines.add("deadlock: " + deadlock.description());
         }
+        if (world.cluster().race() != null) {
+            lines.add(world.cluster().race().description());
+        }
         for (LogLine line : world.log().lines()) {
             lines.add(line.level().equals(NOTE) ? line.text() : line.source() + " " + line.level() + " " + line.text());
         }

@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.thread.ExecutionThreads.Waiter;
+import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
@@ -121,7 +122,7 @@ public final class Racy implements Target, TargetSystem, NodeView {
             added++;
         });
         int read = count;
-        if (world.preemptions().reach(self, "Racy.java:7", true, () -> true)) {
+        if (world.preemptions().reach(self, "Racy.java:7", Preemptions.Sharing.SHARED, () -> true)) {
             Thread thread = Thread.currentThread();
             preempted = () -> thread;
             world.port().ready(new Resumption(self, "Racy.java:7"), () -> world.threads().resume(preempted));

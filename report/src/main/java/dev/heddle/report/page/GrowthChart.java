@@ -49,7 +49,7 @@ public record GrowthChart(String title, long executions, List<Curve> curves) imp
                     .append(Quantity.of(curves.get(i).last())).append("</li>");
         }
         html.append(String.format(Locale.ROOT, "</ul><div class=\"wide\"><svg class=\"growth\" viewBox=\"0 0 %d %d\""
-                + " role=\"img\" aria-label=\"%s; the table below has the numbers\">", LEFT + WIDTH + 40,
+                + " role=\"img\" aria-label=\"%s\">", LEFT + WIDTH + 40,
                 TOP + HEIGHT + 46, Document.escaped(title)));
         grid(html);
         for (int i = 0; i < curves.size(); i++) {

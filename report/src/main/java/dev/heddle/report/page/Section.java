@@ -3,7 +3,8 @@ package dev.heddle.report.page;
 import java.util.List;
 
 /** A part of a campaign's page, below the violations. */
-public sealed interface Section permits Section.Table, Section.Lines, GrowthChart {
+public sealed interface Section
+        permits Section.Table, Section.Lines, Section.Notes, GrowthChart, UnreachedCode, SourceListing {
     String title();
 
     /** Returns the contents below the title as HTML. */
@@ -12,6 +13,11 @@ public sealed interface Section permits Section.Table, Section.Lines, GrowthChar
     /** Returns the whole section as HTML. */
     default String html() {
         return "<section class=\"card\"><h2>" + Document.escaped(title()) + "</h2>" + body() + "</section>";
+    }
+
+    /** Returns the whole section as HTML that shows only its title until it is unfolded. */
+    default String folded() {
+        return "<details class=\"card\"><summary>" + Document.escaped(title()) + "</summary>" + body() + "</details>";
     }
 
     /** A table of counts. The first column names the rows; an empty cell means "never". */
@@ -34,11 +40,20 @@ public sealed interface Section permits Section.Table, Section.Lines, GrowthChar
         }
     }
 
+    /** Lines of text that are always shown. */
+    record Notes(String title, List<String> lines) implements Section {
+
+        @Override
+        public String body() {
+            return new Lines(title, lines).body();
+        }
+    }
+
     /** Lines of text that can be unfolded. */
     record Lines(String title, List<String> lines) implements Section {
         @Override
         public String html() {
-            return "<details class=\"card\"><summary>" + Document.escaped(title) + "</summary>" + body() + "</details>";
+            return folded();
         }
 
         @Override

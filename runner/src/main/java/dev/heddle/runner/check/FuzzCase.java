@@ -9,6 +9,7 @@ import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.TargetSource;
+import dev.heddle.runner.overview.CampaignFile;
 import java.nio.file.Path;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
@@ -28,7 +29,8 @@ record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loade
         RunFiles files = RunFiles.in(folder(), options.header(), log::note);
         FuzzRun.Plan plan = new FuzzRun.Plan(options, false, check.minimizeNanos(), Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
-        CaseResult judged = new SearchJudge(check.corpus(), false, verdict::replay).judge(result, target);
+        CaseResult judged = new SearchJudge(check.corpus(), false, verdict::replay)
+                .judge(result, target, new CampaignFile(result).saveIn(files));
         return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());
     }
 

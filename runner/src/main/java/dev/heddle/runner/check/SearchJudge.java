@@ -9,6 +9,7 @@ import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.overview.CampaignFile;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,18 +36,22 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
     /**
      * Judges a search.
      *
+     * @param page the page about the search, or null
      * @throws UsageException if the scenario has a mistake, or the search checked nothing
      */
-    public CaseResult judge(FuzzResult result, ResolvedTarget target) {
+    public CaseResult judge(FuzzResult result, ResolvedTarget target, Path page) {
         if (result.exit() == ExitCode.USAGE) {
             throw result.mistakes().get(0);
         }
-        return result.primary().map(find -> failure(find, target)).orElseGet(() -> success(result));
+        return result.primary().map(find -> failure(find, target)).orElseGet(() -> success(result, page));
     }
 
-    private static CaseResult success(FuzzResult result) {
+    private static CaseResult success(FuzzResult result, Path page) {
         List<String> notes = new ArrayList<>(result.reach());
         notes.add(0, "no violation in " + Quantity.of(result.campaign().tally().executions(), "execution"));
+        if (page != null) {
+            notes.add(new CampaignFile(result).pointer(page));
+        }
         return CaseResult.passed(notes);
     }
 

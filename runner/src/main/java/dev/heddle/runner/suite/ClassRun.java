@@ -2,12 +2,14 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -48,6 +50,10 @@ final class ClassRun {
 
     String className() {
         return selection.className();
+    }
+
+    Set<Remark> remarks() {
+        return search.remarks;
     }
 
     ClassSearch.Outlook outlook() {

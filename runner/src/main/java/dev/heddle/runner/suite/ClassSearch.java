@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestProgress;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,8 @@ final class ClassSearch {
 
     /** The number of orders in a row that repeat earlier ones, after which a class with a time limit ends. */
     private static final int MAX_REPETITIONS = 1_000;
+
+    final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
 
     private final SuiteOptions options;
     private final BooleanSupplier stopped;
@@ -240,6 +244,7 @@ final class ClassSearch {
                     ? early
                     : search(executor, next, number);
             TestProgress progress = trial.progress();
+            remarks.addAll(progress.remarks());
             if (!progress.isComplete() && progress.planned().isEmpty() && !stopped.getAsBoolean() && learnNames()) {
                 continue;
             }

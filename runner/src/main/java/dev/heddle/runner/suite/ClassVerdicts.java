@@ -185,7 +185,8 @@ final class ClassVerdicts {
                         .replaceAll(owner -> Matcher.quoteReplacement(TestStep.name(owner.group())))));
         details.addAll(passes ? diagnosis.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
-        if (!passes && tally.rejection == null && tally.executions > 0) {
+        // The plain runtime does not look for races, so its result would say nothing.
+        if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()) {
             comparable.add(test);
         }
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);

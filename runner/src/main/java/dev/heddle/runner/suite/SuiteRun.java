@@ -1,6 +1,8 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
@@ -19,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** Runs test classes on several workers. The orders of a class do not depend on the workers that run them. */
 public final class SuiteRun {
@@ -43,6 +46,9 @@ public final class SuiteRun {
 
         /** Receives the final verdicts of a class. Without a time limit, the classes come in their order. */
         default void ofClass(String className, List<TestVerdict> verdicts) {}
+
+        /** Receives the limits of all verdicts. */
+        default void atEnd(Caveats caveats) {}
     }
 
     /** @param failure an exception that ends the whole run, or null */
@@ -83,6 +89,12 @@ public final class SuiteRun {
             }
             List<TestVerdict> verdicts = collect(runs, queue, receiver);
             SuiteReports.neglect(verdicts).ifPresent(listener::note);
+            // The fixed order has no preemptions at all, so it would be misleading to name some libraries.
+            Caveats caveats = new Caveats(runs.stream().flatMap(run -> run.remarks().stream())
+                    .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
+                    .collect(Collectors.toSet()));
+            caveats.lines().forEach(listener::note);
+            receiver.atEnd(caveats);
             return verdicts;
         } finally {
             returned.set(true);

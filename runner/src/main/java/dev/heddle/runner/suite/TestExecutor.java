@@ -172,6 +172,10 @@ final class TestExecutor implements AutoCloseable {
         // An execution that is given up before its start must not show the results of the last one.
         program.begin(() -> 0);
         runWithinLimits(() -> coordinator.run(order.seed(), strategy, listener), own, order.seed());
+        if (opened == own) {
+            program.progress().remark(coordinator.world().port().takeRemarks());
+            program.progress().remark(loader.remarks());
+        }
         List<Event> chosen = coordinator.world().deviations().chosen();
         return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),
                 history.steps() - stepsBefore,

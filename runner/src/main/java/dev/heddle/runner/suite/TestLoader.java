@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgram;
@@ -12,6 +13,7 @@ import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.testing.TestTarget;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -68,5 +70,10 @@ final class TestLoader implements AutoCloseable {
     @Override
     public void close() {
         classes.close();
+    }
+
+    /** Returns the remarks on the libraries that have been loaded. */
+    List<Remark> remarks() {
+        return classes.code().remarks();
     }
 }

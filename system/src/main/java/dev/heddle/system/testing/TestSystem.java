@@ -10,6 +10,7 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.log.LogLine;
@@ -65,6 +66,7 @@ final class TestSystem implements TargetSystem {
         world.deviations().enable();
         world.history().watch(this::created);
         jvm = new SimulatedJvm(world, program.loader(), initial);
+        jvm.onRace(this::raced);
     }
 
     @Override
@@ -100,6 +102,14 @@ final class TestSystem implements TargetSystem {
                 && (pending instanceof Timer || pending.label().equals(Deviations.RESUME));
         if (progress != null && !waitOfTest) {
             progress.createdWork();
+        }
+    }
+
+    private void raced(DataRace race) {
+        if (program.takesPartIn(race)) {
+            world.port().remark(race.remark());
+        } else {
+            progress.raced(race);
         }
     }
 

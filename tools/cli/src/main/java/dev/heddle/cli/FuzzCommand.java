@@ -5,7 +5,6 @@ import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
-import dev.heddle.cli.report.CampaignFile;
 import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.CampaignOptions;
@@ -23,6 +22,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.SearchJudge;
+import dev.heddle.runner.overview.CampaignFile;
 import dev.heddle.runner.process.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,7 +122,8 @@ final class FuzzCommand extends Subcommand {
             RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run();
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
-            int exit = report(report, json(report, resolved), files);
+            Path campaign = new CampaignFile(result).saveIn(files);
+            int exit = report(report, json(report, resolved, campaign), files, campaign);
             if (result.finds().isEmpty()) {
                 needsOfBugs(resolved).forEach(output()::remark);
             }
@@ -184,26 +185,26 @@ final class FuzzCommand extends Subcommand {
         }
     }
 
-    private Json json(FuzzReport report, ResolvedTarget resolved) {
+    private Json json(FuzzReport report, ResolvedTarget resolved, Path campaign) {
         if (corpus == null || report.interrupted()) {
             return report.json();
         }
-        CaseResult judged = new SearchJudge(corpus, keep, verifier()::command).judge(report.result(), resolved);
+        CaseResult judged =
+                new SearchJudge(corpus, keep, verifier()::command).judge(report.result(), resolved, campaign);
         return report.json().put("case", JsonParts.testCase(judged));
     }
 
-    private int report(FuzzReport report, Json json, RunFiles files) {
+    private int report(FuzzReport report, Json json, RunFiles files, Path campaign) {
         FuzzResult result = report.result();
-        Path campaign = keepGoing ? files.save(FuzzRun.CAMPAIGN_PAGE, new CampaignFile(report).html()) : null;
         json.put("campaign", campaign);
-        if (keepGoing || coverage || !result.finds().isEmpty()) {
-            files.save("summary.json", json + "\n");
-        }
+        files.save("summary.json", json + "\n");
         if (distribution.isPart() && !report.interrupted()) {
             output().remark(distribution.savePart(result, classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
-        if (campaign != null && result.primary().isPresent()) {
+        if (campaign != null && result.finds().isEmpty()) {
+            output().detail(new CampaignFile(result).pointer(campaign));
+        } else if (campaign != null && keepGoing) {
             output().detail("all finds are in " + FuzzReport.text(campaign));
         }
         report.errors().forEach(output()::remark);

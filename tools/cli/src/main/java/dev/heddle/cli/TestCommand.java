@@ -4,6 +4,7 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.DateOption;
 import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
@@ -101,6 +102,8 @@ final class TestCommand extends Subcommand {
     @Option(names = "--selected", hidden = true, description = "A file with the tests that a build tool has selected.")
     private Path selected;
 
+    private Caveats caveats;
+
     @Override
     public Integer call() {
         List<Path> paths = classPath.paths();
@@ -134,7 +137,8 @@ final class TestCommand extends Subcommand {
             save(new SuiteResults(Set.copyOf(names).hashCode(), part, verdicts));
         }
         return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted, share != null,
-                result -> result.put("seed", seed));
+                result -> result.put("seed", seed).put("notCovered", caveats.notCovered())
+                        .put("races", caveats.races()));
     }
 
     private SuiteOptions options(List<Path> paths) {
@@ -185,6 +189,11 @@ final class TestCommand extends Subcommand {
 
     /** Prints each verdict, and writes the XML of each class. */
     private final class Reporter implements SuiteRun.Verdicts {
+
+        @Override
+        public void atEnd(Caveats known) {
+            caveats = known;
+        }
         @Override
         public void known(TestVerdict verdict) {
             if (!verdict.news().isEmpty()) {

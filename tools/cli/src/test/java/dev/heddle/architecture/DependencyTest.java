@@ -96,7 +96,8 @@ class DependencyTest {
     void theSimulatedJvmKnowsNoActorLibrary() {
         classes().that().resideInAPackage("dev.heddle.jvm..")
                 .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.jvm..", "dev.heddle.harness..",
-                        "org.objectweb.asm..", "net.bytebuddy.agent..", "java..", "javax.management..", "jdk.net.."))
+                        "org.objectweb.asm..", "org.jacoco.core..", "net.bytebuddy.agent..", "java..",
+                        "javax.management..", "jdk.net.."))
                 .check(CLASSES);
     }
 

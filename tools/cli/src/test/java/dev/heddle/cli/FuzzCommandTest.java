@@ -48,7 +48,8 @@ class FuzzCommandTest {
         assertTrue(found("toy-greedy-45-7").startsWith("heddle-schedule 1\ntarget: toy\nnodes: 4\n"));
         try (Stream<Path> files = Files.list(schedule.getParent())) {
             assertEquals(
-                    List.of("found.schedule", "minimized.schedule", "minimized.trace", "report.html", "summary.json"),
+                    List.of("campaign.html", "found.schedule", "minimized.schedule", "minimized.trace", "report.html",
+                            "summary.json"),
                     files.map(f -> f.getFileName().toString()).sorted().toList());
         }
     }
@@ -149,10 +150,10 @@ class FuzzCommandTest {
     }
 
     @Test
-    void campaignWithoutFindsLeavesNoFiles() {
+    void campaignWithoutFindsLeavesItsPage() {
         Path none = out.resolve("not/there/yet");
         assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
-        assertFalse(Files.exists(out.resolve("not")));
+        assertTrue(Files.exists(none.resolve("toy-none-1/campaign.html")));
         CliRun covered = CliRun.toy(
                 "fuzz", "toy", "--executions", "5", "--seed", "3", "--coverage", "--out", none.toString());
         assertEquals(ExitCode.OK, covered.exit());

@@ -76,7 +76,9 @@ class ListCommandTest {
         Map<?, ?> full = (Map<?, ?>) ((List<?>) toy.get("bugs")).get(1);
         assertEquals(Map.of("fixed", "", "polite", "barely"), full.get("options"));
         assertEquals(List.of("--network udp"), full.get("needs"));
-        assertEquals(List.of("fair-share", "sane", "no-changed-message", "no-uncaught-exception", "no-deadlock"),
+        assertEquals(
+                List.of("fair-share", "sane", "no-changed-message", "no-uncaught-exception", "no-deadlock",
+                        "no-data-race"),
                 toy.get("invariants"));
         assertEquals("random", ((Map<?, ?>) ((List<?>) json.get("strategies")).get(0)).get("name"));
     }

@@ -1,6 +1,8 @@
 package dev.heddle.akka.aspects;
 
 import akka.actor.ActorCell;
+import akka.actor.InternalActorRef;
+import akka.actor.Props;
 import akka.actor.dungeon.FaultHandling;
 import akka.dispatch.Envelope;
 import akka.dispatch.sysmsg.SystemMessage;
@@ -46,6 +48,45 @@ public aspect Acting {
     @Advises(value = "akka.actor.ActorCell", method = "receiveMessage")
     before(ActorCell cell) : execution(void ActorCell.receiveMessage(Object)) && this(cell) {
         ActorAdvice.receives(cell);
+    }
+
+    @Advises(value = "akka.actor.ActorCell", method = "sender")
+    before(ActorCell cell) : execution(* ActorCell.sender()) && this(cell) {
+        ActorAdvice.usesContext(cell, "sender");
+    }
+
+    @Advises(value = "akka.actor.ActorCell", method = "become")
+    before(ActorCell cell) : execution(* ActorCell.become(scala.PartialFunction, boolean)) && this(cell) {
+        ActorAdvice.usesContext(cell, "become");
+    }
+
+    @Advises(value = "akka.actor.ActorCell", method = "unbecome")
+    before(ActorCell cell) : execution(* ActorCell.unbecome()) && this(cell) {
+        ActorAdvice.usesContext(cell, "unbecome");
+    }
+
+    @Advises(value = "akka.actor.dungeon.DeathWatch", method = "watch")
+    before(ActorCell cell) : execution(* akka.actor.dungeon.DeathWatch.watch(..))
+            && within(akka.actor.dungeon.DeathWatch) && this(cell) {
+        ActorAdvice.usesContext(cell, "watch");
+    }
+
+    @Advises(value = "akka.actor.dungeon.ReceiveTimeout", method = "setReceiveTimeout")
+    before(ActorCell cell) : execution(* akka.actor.dungeon.ReceiveTimeout.setReceiveTimeout(..))
+            && within(akka.actor.dungeon.ReceiveTimeout) && this(cell) {
+        ActorAdvice.usesContext(cell, "setReceiveTimeout");
+    }
+
+    @Advises(value = "akka.actor.typed.internal.ActorContextImpl", method = "checkCurrentActorThread", optional = true)
+    before(Object context) : execution(void akka.actor.typed..ActorContextImpl.checkCurrentActorThread())
+            && this(context) {
+        ActorAdvice.usesTypedContext(context);
+    }
+
+    @Advises(value = "akka.actor.LocalActorRefProvider", method = "actorOf")
+    after(Props props) returning (InternalActorRef actor) :
+            execution(* akka.actor.LocalActorRefProvider.actorOf(..)) && args(*, props, ..) {
+        ActorAdvice.created(actor, props);
     }
 
     /** Advises the trait, because the method that Scala 3 adds to the class is synthetic and cannot be advised. */

@@ -2,6 +2,9 @@ package dev.heddle.akka.actor;
 
 import akka.actor.ActorCell;
 import akka.actor.Cell;
+import akka.actor.ClassicActorContextProvider;
+import akka.actor.InternalActorRef;
+import akka.actor.Props;
 import akka.dispatch.Dispatchers$;
 import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
@@ -121,6 +124,38 @@ public final class ActorAdvice {
         ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();
         if (mailbox != null && mailbox.actor().isApplication()) {
             host(cell.dispatcher()).port.enters();
+        }
+    }
+
+    /** Called after a local actor has been created. */
+    public static void created(InternalActorRef actor, Props props) {
+        if (ActorHost.runsScenario()) {
+            LiveActor.track(actor, props, SimulatedThread.current().process());
+        }
+    }
+
+    /**
+     * Called before a method of a context that only its actor may call. Another thread may call it while a handler
+     * runs, because the handler may wait for that thread.
+     */
+    public static void usesContext(ActorCell cell, String method) {
+        ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();
+        if (mailbox == null || !mailbox.actor().isApplication()) {
+            return;
+        }
+        // A test kit can run a handler directly, which only the current message shows.
+        boolean idle = !mailbox.actor().isInHandler() && cell.currentMessage() == null;
+        if (idle && SimulatedThread.currentOwner() != null) {
+            SimulatedThread.current().trespasses("the ActorContext, which only a handler of its actor may use",
+                    method.isEmpty() ? "uses it" : "calls " + method);
+        }
+    }
+
+    /** Called before a typed context checks its caller. It throws then, but a future would swallow the exception. */
+    public static void usesTypedContext(Object context) {
+        if (context.getClass().getName().endsWith(".ActorContextAdapter")
+                && ((ClassicActorContextProvider) context).classicActorContext() instanceof ActorCell cell) {
+            usesContext(cell, "");
         }
     }
 

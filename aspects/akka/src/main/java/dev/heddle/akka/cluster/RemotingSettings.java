@@ -82,6 +82,11 @@ public final class RemotingSettings {
         return artery ? remote.getInt("artery.advanced.outbound-message-queue-size") : Integer.MAX_VALUE;
     }
 
+    /** Returns the number of system messages to one other system that can wait for their acknowledgement. */
+    int systemMessageBufferSize() {
+        return artery ? remote.getInt("artery.advanced.system-message-buffer-size") : Integer.MAX_VALUE;
+    }
+
     /** Returns the time for which Artery keeps a message if the peer does not answer the handshake. */
     public Duration handshakeTimeout() {
         return remote.getDuration("artery.advanced.handshake-timeout");

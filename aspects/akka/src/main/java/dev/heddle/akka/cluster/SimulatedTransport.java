@@ -64,6 +64,8 @@ public final class SimulatedTransport extends RemoteTransport {
     private final Map<Address, Long> peers = new HashMap<>();
     /** The systems with which this one has exchanged a message. */
     private final Set<SimulatedTransport> associated = new LinkedHashSet<>();
+    /** The number of system messages that are on their way, by the uid of their receiver. */
+    private final Map<Long, Integer> unacknowledged = new HashMap<>();
     private MessageDispatcher dispatcher;
     private long uid;
     private boolean leaving;
@@ -159,6 +161,12 @@ public final class SimulatedTransport extends RemoteTransport {
 
     /** @param content the message without the wrapper of an actor selection */
     private void transmit(Object message, Object content, ActorRef sender, RemoteActorRef recipient) {
+        Address address = recipient.path().address();
+        Long peer = message instanceof SystemMessage ? peers.get(address) : null;
+        if (peer != null && unacknowledged.merge(peer, 1, Integer::sum) > settings.systemMessageBufferSize()) {
+            quarantine(address, Option.apply(peer), "System message delivery buffer overflow");
+            return;
+        }
         try {
             SerializedMessage serialized = MessageSerializer.serialize(system(), message);
             long limit = frameBytes.applyAsLong(recipient.path());
@@ -168,8 +176,10 @@ public final class SimulatedTransport extends RemoteTransport {
             }
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : pathWithAddress(sender);
-            wire.send(recipient.path(), content, routeOf(message, receiver),
-                    there -> there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage));
+            wire.send(recipient.path(), content, routeOf(message, receiver), there -> {
+                unacknowledged.computeIfPresent(peer, (any, count) -> count - 1);
+                there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage);
+            });
             if (!(message instanceof SystemMessage)) {
                 // The dead letters answer an Identify, so that the resolution of a selection fails.
                 wire.ifUnreachable(recipient.path().address(),

@@ -13,6 +13,7 @@ import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
@@ -67,6 +68,7 @@ final class NodeWire {
             wire = at(address);
             wire.early.addAll(kept);
         }
+        port.remark(new Remark(Remark.Topic.REPLACED, "the transport of remoting"));
         wire.settings = settings;
         wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
         return wire.transport;

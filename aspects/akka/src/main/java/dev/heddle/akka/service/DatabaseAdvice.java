@@ -6,6 +6,7 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.persistence.Plugins;
 import dev.heddle.akka.persistence.Queries;
+import dev.heddle.harness.invariant.Remark;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
@@ -21,6 +22,7 @@ public final class DatabaseAdvice {
 
     /** Returns the simulated journal or snapshot store for a plugin. */
     public static ActorRef plugin(Object persistence, String name, Config config) {
+        replaces(name);
         return ActorHost.current() instanceof Host host
                 ? Plugins.create(host.database(), persistence, name, config)
                 : null;
@@ -33,6 +35,7 @@ public final class DatabaseAdvice {
      * @param name the path of the plugin's configuration
      */
     public static Object provider(Object registry, String name, Config overrides) {
+        replaces(name);
         return ActorHost.current() instanceof Host host
                 ? Plugins.createProvider(host.database(), registry, name, overrides)
                 : null;
@@ -44,6 +47,7 @@ public final class DatabaseAdvice {
     }
 
     public static Object lease(Object settings) {
+        replaces("the lease");
         return ActorHost.current() instanceof Host host ? Plugins.createLease(host.database(), settings) : null;
     }
 
@@ -51,6 +55,14 @@ public final class DatabaseAdvice {
     public static void handlesCommand() {
         if (Activity.current() != null) {
             Activity.current().beginHandler();
+        }
+    }
+
+    /** Tells the user that a plugin is not tested, unless the plugin is only a placeholder. */
+    private static void replaces(String plugin) {
+        if (ActorHost.current() instanceof Host && !plugin.contains("inmem") && !plugin.contains("no-snapshot")
+                && !plugin.startsWith("heddle")) {
+            ActorHost.current().jvm().port().remark(new Remark(Remark.Topic.REPLACED, plugin));
         }
     }
 }

@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The host of an actor system that all nodes share. Each node is a top-level actor with its descendants.
@@ -133,6 +134,13 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
             slot.top = actor;
         }
         return actor;
+    }
+
+    /** Returns the running actors of the application on a node. */
+    Stream<ActorIdentity> actors(Node node) {
+        mailboxes.removeIf(mailbox -> mailbox.actor().cell().isTerminated());
+        return mailboxes.stream().map(ScheduledMailbox::actor).filter(
+                actor -> actor.isApplication() && actor.endpoint().node() == node && actor.cell().actor() != null);
     }
 
     /** Returns the node of the actor at a path, or null. */

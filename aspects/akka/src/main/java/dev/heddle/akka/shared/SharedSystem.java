@@ -15,6 +15,7 @@ import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.persistence.PersistentActors;
+import dev.heddle.api.internal.ActorView;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
@@ -118,7 +119,16 @@ public final class SharedSystem extends ScenarioSystem {
 
     @Override
     public boolean isInHandler(Node node, Object state) {
-        return host.slot(node).top != null && host.slot(node).top.isInHandler();
+        ActorIdentity top = host.slot(node).top;
+        return top != null && top.isInHandler() || !(state instanceof NodeView) && host.actors(node)
+                .anyMatch(actor -> actor.isInHandler() && TypedActors.instance(actor.cell().actor()) == state);
+    }
+
+    @Override
+    public List<Object> otherActors(Node node) {
+        Object shown = view(node) instanceof ActorView view ? view.state() : null;
+        return host.actors(node).map(actor -> TypedActors.instance(actor.cell().actor()))
+                .filter(state -> state != shown).toList();
     }
 
     @Override

@@ -13,8 +13,8 @@ import scala.concurrent.ExecutionContext;
 /** An armed timer of a node. */
 final class AkkaTimer extends Timer implements Cancellable {
     private final Plan plan;
-    /** Called before the timer's job runs. */
-    private final Runnable expires;
+    /** Arms the next firing of a periodic timer; null for other timers. */
+    private final Runnable rearm;
     /** The pool that runs the job, or null if another executor does. */
     private final Pool pool;
     private boolean cancelled;
@@ -27,10 +27,10 @@ final class AkkaTimer extends Timer implements Cancellable {
      */
     record Plan(SimulatedProcess process, TimerJob job, ExecutionContext executor, BooleanSupplier open) {}
 
-    AkkaTimer(Plan plan, Endpoint owner, long deadlineNanos, Runnable expires) {
+    AkkaTimer(Plan plan, Endpoint owner, long deadlineNanos, Runnable rearm) {
         super(owner, deadlineNanos);
         this.plan = plan;
-        this.expires = expires;
+        this.rearm = rearm;
         pool = plan.executor instanceof ControlledDispatcher own ? own.threads().pool(plan.process) : null;
     }
 
@@ -48,7 +48,9 @@ final class AkkaTimer extends Timer implements Cancellable {
         if (!plan.open.getAsBoolean()) {
             return;
         }
-        expires.run();
+        if (isPeriodic()) {
+            rearm.run();
+        }
         if (pool != null && pool.hasFreeThread()) {
             pool.runNow(owner(), () -> Activity.passOn(this, plan.job));
         } else {
@@ -76,5 +78,10 @@ final class AkkaTimer extends Timer implements Cancellable {
     @Override
     public boolean isCancelled() {
         return cancelled;
+    }
+
+    @Override
+    public boolean isPeriodic() {
+        return rearm != null;
     }
 }

@@ -39,4 +39,8 @@ final class PeriodicTimer implements Cancellable {
     public boolean isCancelled() {
         return cancelled;
     }
+
+    boolean isRunning() {
+        return next.armed() && !plan.job().isReceiverTerminated();
+    }
 }

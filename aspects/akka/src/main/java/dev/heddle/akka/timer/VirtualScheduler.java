@@ -8,6 +8,7 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedThread;
@@ -66,8 +67,11 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         if (plan == null) {
             return Cancellable.alreadyCancelled();
         }
-        AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), () -> {});
+        AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), null);
         port.arm(timer);
+        if (delayNanos >= Census.SOON_NANOS) {
+            plan.process().track("timers", timer::armed);
+        }
         return timer;
     }
 
@@ -86,6 +90,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         PeriodicTimer timer = new PeriodicTimer(plan, firings -> firings == 0 ? first
                 : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(periodNanos));
         timer.arm(SimulatedThread.currentOwner(), 0);
+        plan.process().track("periodic timers", timer::isRunning);
         return timer;
     }
 

@@ -2,11 +2,13 @@ package dev.heddle.cli.report;
 
 import dev.heddle.harness.fuzz.Extent;
 import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.overview.CoverageReport;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,11 +42,14 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
                 .put("causes", tally().extent().causes())
-                .put("refused", List.copyOf(tally().extent().refusals()))
+                .put("refused", tally().extent().texts(Remark.Topic.REFUSED))
+                .put("notCovered", result.notCovered())
+                .put("races", result.caveats().races())
+                .put("leaks", tally().extent().leaks().lines())
                 .put("undecided", tally().undecided())
                 .put("unchecked", result.unchecked().clauses())
                 .put("faultsWithoutEffect", result.idleFaults())
-                .put("coverage", tally().coverage() == null ? null : coverage().json())
+                .put("coverage", tally().coverage() == null ? null : CoverageReport.of(result).json())
                 .put("report", result.report());
     }
 
@@ -97,12 +102,6 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return searchSeconds() > 0 ? (long) (tally().deliveries() / searchSeconds()) : 0;
     }
 
-    /** Returns the coverage. Call this only if it was counted. */
-    public CoverageReport coverage() {
-        return new CoverageReport(
-                tally().coverage(), tally().executions(), result.options().settings().faults());
-    }
-
     private static Json rejected(SavedFind find) {
         return find.uncontrolled() != null
                 ? JsonParts.rejected(find.uncontrolled())
@@ -127,7 +126,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         }
         lines.addAll(result.reach());
         if (tally().coverage() != null) {
-            lines.addAll(coverage().lines());
+            lines.addAll(CoverageReport.of(result).lines());
         }
         result.finds().stream().filter(find -> find.minimized() != null)
                 .forEach(find -> lines.addAll(minimizedLines(find)));

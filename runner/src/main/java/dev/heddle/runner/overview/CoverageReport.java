@@ -1,15 +1,17 @@
-package dev.heddle.cli.report;
+package dev.heddle.runner.overview;
 
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.coverage.Gaps;
 import dev.heddle.harness.coverage.Growth;
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.page.GrowthChart;
 import dev.heddle.report.page.GrowthChart.Curve;
 import dev.heddle.report.page.Section;
+import dev.heddle.runner.FuzzResult;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,11 +28,17 @@ import java.util.stream.LongStream;
  * @param executions the number of executions
  * @param faults the kinds of fault that were possible
  */
-record CoverageReport(Coverage coverage, long executions, Collection<FaultKind> faults) {
+public record CoverageReport(Coverage coverage, long executions, Collection<FaultKind> faults) {
     private static final int MAX_GAPS = 20;
     private static final int POINTS = 120;
 
-    Json json() {
+    /** Returns the coverage of a search, which must have counted it. */
+    public static CoverageReport of(FuzzResult result) {
+        Tally tally = result.campaign().tally();
+        return new CoverageReport(tally.coverage(), tally.executions(), result.options().settings().faults());
+    }
+
+    public Json json() {
         return new Json()
                 .put("messages", coverage.messages())
                 .put("timers", coverage.timers())
@@ -40,7 +48,7 @@ record CoverageReport(Coverage coverage, long executions, Collection<FaultKind> 
                 .put("never", gaps());
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("coverage: " + String.join(", ",
                 Quantity.of(coverage.messages().size(), "kind") + " of message",

@@ -1,0 +1,46 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.InternalActorRef;
+import akka.actor.Props;
+import akka.actor.StashSupport;
+import dev.heddle.harness.world.Census;
+import dev.heddle.jvm.SimulatedProcess;
+import java.util.Optional;
+
+/** An actor as something that can leak. */
+record LiveActor(InternalActorRef ref, Census census) implements Census.Item {
+
+    /** Records an actor that the running code has created. */
+    static void track(InternalActorRef ref, Props props, SimulatedProcess process) {
+        Class<?> type = props.actorClass();
+        String kind = type.getName().startsWith("akka.stream.") ? "streams"
+                : type.getName().startsWith("akka.") || type.isAnonymousClass() ? "actors"
+                        : type.getSimpleName() + " actors";
+        process.track(kind, new LiveActor(ref, process.jvm().census()));
+    }
+
+    @Override
+    public boolean exists() {
+        return !ref.isTerminated();
+    }
+
+    @Override
+    public boolean expires() {
+        return identity().filter(actor -> census.hasTimeout(actor.endpoint())).isPresent();
+    }
+
+    /** Counts the mailbox and the stash of a classic actor. The stash of a typed actor is always bounded. */
+    @Override
+    public int backlog() {
+        return identity().filter(ActorIdentity::isApplication).map(ActorIdentity::cell)
+                .map(cell -> cell.numberOfMessages() + (cell.actor() instanceof StashSupport stash
+                        ? stash.akka$actor$StashSupport$$theStash().length()
+                        : 0))
+                .orElse(0);
+    }
+
+    private Optional<ActorIdentity> identity() {
+        return Optional.ofNullable((ControlledCell) ActorHost.cellOf(ref)).map(ControlledCell::scheduledMailbox)
+                .map(ScheduledMailbox::actor);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.heddle.harness.coverage;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The limits of a pass, in words. They follow from the remarks of all executions of a scenario or of some tests. */
+public record Caveats(Set<Remark> remarks) {
+
+    private static final int MAX_NAMED = 3;
+
+    /** Returns at most three lines: on replaced and refused things, on preemption, and on properties. */
+    public List<String> notCovered() {
+        return notCovered(Integer.MAX_VALUE);
+    }
+
+    private List<String> notCovered(int named) {
+        List<String> outside = Stream.of(
+                clause("Heddle replaced %s", Topic.REPLACED.textsIn(remarks), named),
+                clause("Heddle refused when the application %s", Topic.REFUSED.textsIn(remarks), Integer.MAX_VALUE))
+                .filter(clause -> !clause.isEmpty()).toList();
+        List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
+        unseen.removeAll(Topic.SEEN.textsIn(remarks));
+        return Stream.of(String.join("; ", outside),
+                clause("races within %s; to preempt their code, add include=PACKAGE to " + ProjectSettings.RESOURCE,
+                        Topic.NOT_PREEMPTED.textsIn(remarks), named),
+                clause("%s", unseen, named)).filter(line -> !line.isEmpty()).toList();
+    }
+
+    private static String clause(String form, List<String> items, int named) {
+        return items.isEmpty() ? "" : form.formatted(items.stream().limit(named).collect(Collectors.joining(", "))
+                + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
+    }
+
+    /** Returns the data races that were no failures. */
+    public List<String> races() {
+        return Topic.RACE.textsIn(remarks);
+    }
+
+    /** Returns the lines for a terminal, in which long lists are cut. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        races().stream().limit(MAX_NAMED).forEach(race -> lines.add("data race that may be intended: " + race));
+        if (races().size() > MAX_NAMED) {
+            lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + ", which --json lists");
+        }
+        notCovered(MAX_NAMED).forEach(line -> lines.add("not covered: " + line));
+        return lines;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.heddle.harness.coverage;
+
+import dev.heddle.harness.invariant.Remark;
+import java.util.List;
+
+/** The classes of a target, with a record of the code that has run. Thread-safe. */
+public interface CodeUnderTest {
+
+    /** Forgets which code has run. */
+    void reset();
+
+    /** Returns the number of branches that have run. */
+    int branches();
+
+    /** Returns the source files of the packages that the application has used, by their paths. */
+    List<SourceFile> sources();
+
+    /** Returns the record in the format of JaCoCo's {@code .exec} files. */
+    byte[] executionData();
+
+    /** Returns the remarks on the libraries that have been loaded. */
+    List<Remark> remarks();
+}

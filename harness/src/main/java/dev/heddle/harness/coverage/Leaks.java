@@ -1,0 +1,59 @@
+package dev.heddle.harness.coverage;
+
+import dev.heddle.harness.invariant.Leftover;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The things that executions have left behind, compared with their numbers of commands.
+ *
+ * @param most for each {@linkplain Leftover#what origin}, the most that one node was left with, by number of commands
+ */
+public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
+
+    public static final Leaks NONE = new Leaks(new TreeMap<>());
+
+    /** Things leak if there are at least this many, and a third more than after half of the commands. */
+    private static final int FEWEST = 4;
+
+    /** Returns the leftovers of one execution. */
+    public static Leaks of(List<Leftover> leftovers, int commands) {
+        return leftovers.stream().filter(left -> left.lasting() > 0)
+                .map(left -> of(left.what(), commands, left.lasting())).reduce(NONE, Leaks::plus);
+    }
+
+    public static Leaks of(String what, int commands, int count) {
+        return new Leaks(new TreeMap<>(Map.of(what, new TreeMap<>(Map.of(commands, count)))));
+    }
+
+    public Leaks plus(Leaks other) {
+        SortedMap<String, SortedMap<Integer, Integer>> sum = new TreeMap<>(most);
+        other.most.forEach((what, counts) -> {
+            SortedMap<Integer, Integer> own = new TreeMap<>(sum.getOrDefault(what, counts));
+            counts.forEach((commands, count) -> own.merge(commands, count, Math::max));
+            sum.put(what, own);
+        });
+        return new Leaks(sum);
+    }
+
+    /** Returns a line for each origin whose things grow with the number of commands. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        most.forEach((what, counts) -> {
+            Map.Entry<Integer, Integer> peak = Collections.max(counts.entrySet(), Map.Entry.comparingByValue());
+            int half = counts.lastKey() / 2;
+            // Without a short execution to compare with, assume that each command leaves one thing.
+            int early = counts.headMap(half + 1).values().stream().max(Integer::compare).orElse(half);
+            if (peak.getValue() >= FEWEST && 3 * peak.getValue() >= 4 * early) {
+                lines.add(Quantity.of(peak.getValue()) + " " + what + " are left after "
+                        + Quantity.of(peak.getKey(), "command"));
+            }
+        });
+        return lines;
+    }
+}

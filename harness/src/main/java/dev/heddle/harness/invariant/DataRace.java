@@ -1,0 +1,86 @@
+package dev.heddle.harness.invariant;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Two conflicting accesses that could both have been the next operation of their process.
+ *
+ * @param subject the memory in words, such as {@code a HashMap (created at Cart.java:12)}
+ * @param harmful true for an object that is not thread-safe and for the state of an actor; false if the race may be
+ *     intended
+ * @param sides the accesses; only one if any use by its thread is a mistake
+ */
+public record DataRace(String node, String subject, boolean harmful, List<Side> sides) {
+
+    /** The id of the invariant that a data race violates. */
+    public static final String INVARIANT = "no-data-race";
+
+    private static final int MAX_FRAMES = 6;
+
+    /**
+     * One access of a race.
+     *
+     * @param thread the actor, task or thread in words
+     * @param action the access in words, such as {@code calls put}
+     * @param inActor true if an actor was handling a message
+     * @param stack the frames of the application, the innermost first
+     */
+    public record Side(String thread, String action, boolean inActor, List<StackTraceElement> stack) {
+
+        String place() {
+            return stack.isEmpty() ? "?" : stack.get(0).getFileName() + ":" + stack.get(0).getLineNumber();
+        }
+    }
+
+    /** The failure of a test during which a race has happened. */
+    public static final class DataRaceError extends AssertionError {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient DataRace race;
+
+        public DataRaceError(DataRace race) {
+            super(race.description());
+            this.race = race;
+        }
+
+        public DataRace race() {
+            return race;
+        }
+    }
+
+    /** Returns the places of the accesses, in a form that does not depend on which of them came first. */
+    public String places() {
+        return sides.stream().map(Side::place).sorted().distinct().collect(Collectors.joining("+"));
+    }
+
+    /** Returns the race in one line. */
+    public String description() {
+        return "data race on " + subject + ": " + sides.stream()
+                .map(side -> words(side) + " at " + side.place())
+                .collect(Collectors.joining(", while "));
+    }
+
+    private String words(Side side) {
+        boolean repeated = side != sides.get(0) && side.thread.equals(sides.get(0).thread);
+        return (repeated ? side.thread.replaceFirst("^a ", "another ") : side.thread) + " " + side.action;
+    }
+
+    /** Returns the lines of all stacks. */
+    public List<String> stacks() {
+        List<String> lines = new ArrayList<>();
+        for (Side side : sides) {
+            lines.add(words(side));
+            side.stack.stream().limit(MAX_FRAMES).forEach(frame -> lines.add("  at " + frame.getClassName() + "."
+                    + frame.getMethodName() + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")"));
+        }
+        return lines;
+    }
+
+    /** Returns the race as an entry of the list of races that do not fail. */
+    public Remark remark() {
+        return new Remark(Remark.Topic.RACE, subject + " at " + places().replace("+", " and "));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.heddle.harness.invariant;
+
+import java.util.Collection;
+import java.util.List;
+
+/** A fact about an execution that is no violation, but tells what a pass is worth. Searches count remarks. */
+public record Remark(Topic topic, String text) implements Comparable<Remark> {
+
+    /** The meaning of a remark's text. */
+    public enum Topic {
+        /** The id of an invariant that had something to check. */
+        CHECKED,
+        /** The name of a fault that has acted. */
+        FAULT,
+        /** A call that was refused, with its caller. */
+        REFUSED,
+        /** A plugin of the application that Heddle has replaced. */
+        REPLACED,
+        /** The name of a jar whose code has run without preemptions. */
+        NOT_PREEMPTED,
+        /** A data race that does not fail. */
+        RACE,
+        /** The warning for a property that has looked for objects of a class. */
+        SOUGHT,
+        /** The same warning, which does not apply because the property has found such an object. */
+        SEEN;
+
+        /** Returns the sorted texts of the remarks on this topic. */
+        public List<String> textsIn(Collection<Remark> remarks) {
+            return remarks.stream().filter(remark -> remark.topic == this).map(Remark::text).sorted().toList();
+        }
+    }
+
+    @Override
+    public int compareTo(Remark other) {
+        return topic != other.topic ? topic.compareTo(other.topic) : text.compareTo(other.text);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.heddle.harness.library;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The settings in the resource {@value #RESOURCE}. They travel with the class path, so all tools and replays see them.
+ *
+ * @param packages true for each package or class that belongs to the application, false for each that is left out
+ */
+public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces) {
+
+    public static final String RESOURCE = "heddle.properties";
+    public static final ProjectSettings DEFAULT = new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL);
+
+    private static final List<String> KEYS = List.of("include", "exclude", "failOnRaces");
+
+    /** The data races that are failures. The others are only listed. */
+    public enum FailingRaces {
+        NONE, HARMFUL, ALL
+    }
+
+    /** @throws IllegalArgumentException if a key or a value is unknown */
+    public static ProjectSettings parse(byte[] file) throws IOException {
+        Properties values = new Properties();
+        values.load(new ByteArrayInputStream(file));
+        for (String key : new TreeSet<>(values.stringPropertyNames())) {
+            require(KEYS.contains(key), "unknown key '" + key + "' (known keys: " + String.join(", ", KEYS) + ")");
+        }
+        SortedMap<String, Boolean> packages = new TreeMap<>();
+        names(values, "include").forEach(name -> packages.put(name, true));
+        names(values, "exclude").forEach(name -> packages.put(name, false));
+        String races = values.getProperty("failOnRaces", "harmful").strip();
+        require(races.matches("none|harmful|all"), "failOnRaces is '" + races + "'; use none, harmful or all");
+        return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)));
+    }
+
+    private static List<String> names(Properties values, String key) {
+        List<String> names =
+                Stream.of(values.getProperty(key, "").split("[,\\s]+")).filter(name -> !name.isEmpty()).toList();
+        names.forEach(name -> require(name.matches("[\\w$]+(\\.[\\w$]+)*"),
+                key + " has '" + name + "'; name a package or a class, such as com.example.shop"));
+        return names;
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    /** Returns the decision of the longest name that covers a class, which is named with dots. */
+    public Optional<Boolean> includes(String className) {
+        return packages.keySet().stream()
+                .filter(name -> (className + ".").startsWith(name + ".") || className.startsWith(name + "$"))
+                .max(Comparator.comparingInt(String::length)).map(packages::get);
+    }
+}

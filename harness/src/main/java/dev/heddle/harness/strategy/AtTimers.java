@@ -1,0 +1,130 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.random.LogUniform;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.world.World;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Holds back some commands and faults of another strategy until a timer of the application is about to fire.
+ *
+ * <p>An idle timeout, a passivation or the end of a lease opens a window of microseconds after seconds of silence.
+ * Interventions at independent times neither leave that silence nor hit that window.
+ */
+public final class AtTimers implements Strategy {
+
+    /** The share of executions that aim at timers. */
+    private static final double SHARE = 0.25;
+    /** Each of them draws the share of its interventions that are held back from this range. */
+    private static final LogUniform HELD = new LogUniform(0.1, 0.8);
+    /** Interventions meet shorter timers by chance. */
+    private static final long SHORTEST_DELAY_NANOS = 100_000_000;
+    /** The distance from the timer. Most interventions come before it, because a command has to travel. */
+    private static final LogUniform DISTANCE_NANOS = new LogUniform(2e4, 2e7);
+    private static final double BEFORE = 0.8;
+    /** The most interventions around one timer. Several cover more of its window for the same wait. */
+    private static final int MAX_BURST = 5;
+    private static final int MAX_DRAWS = 200;
+    /** The number of timers that one intervention may wait for in vain, because they are cancelled. */
+    private static final int MAX_ATTEMPTS = 6;
+
+    private final Strategy strategy;
+    private final WithEnd end;
+    private final Rng rng;
+    private final double share;
+    private final Deque<ExternalAction> held = new ArrayDeque<>();
+    /** The times at which the held interventions happen. */
+    private final Deque<Long> releases = new ArrayDeque<>();
+    private Timer timer;
+    private int attempts;
+
+    private AtTimers(Strategy strategy, WithEnd end, Rng rng) {
+        this.strategy = strategy;
+        this.end = end;
+        this.rng = rng;
+        share = HELD.next(rng);
+    }
+
+    /**
+     * Returns the strategy of an execution in simulated time, which is often the given one.
+     *
+     * @param end the part of that strategy that ends its interventions
+     */
+    public static Strategy sometimes(Strategy strategy, WithEnd end, Rng rng) {
+        return rng.chance(SHARE) ? new AtTimers(strategy, end, rng) : strategy;
+    }
+
+    @Override
+    public Action choose(World world) {
+        if (held.isEmpty()) {
+            boolean inGroup = end.atOnce();
+            Action action = strategy.choose(world);
+            attempts = 0;
+            if (inGroup || !(action instanceof Intervention timed) || !isWorthHolding(timed.action())
+                    || !rng.chance(share) || !aim(world)) {
+                return action;
+            }
+            held.add((ExternalAction) timed.action());
+            fillBurst(world);
+        }
+        long now = world.nowNanos();
+        boolean cancelled = !timer.armed() && now < timer.deadlineNanos();
+        if (end.isOver(world) || cancelled && !aim(world)) {
+            releases.clear();
+        }
+        long at = releases.isEmpty() ? now : Math.max(now, releases.peek());
+        if (world.time().nextNanos() <= at) {
+            return world.time().next();
+        }
+        releases.poll();
+        ExternalAction released = held.remove();
+        return released.possible(world) ? new Intervention(at - World.EPOCH_NANOS, released) : choose(world);
+    }
+
+    private static boolean isWorthHolding(Action action) {
+        return action instanceof ExternalAction external && !external.last()
+                && (external instanceof Command || !external.faultFree());
+    }
+
+    /** Draws further interventions, without the pauses between them. Takes all of a group, such as an outage. */
+    private void fillBurst(World world) {
+        for (int draws = 0; end.atOnce() || draws < MAX_DRAWS && held.size() < releases.size(); draws++) {
+            Action action = end.choose(world);
+            if (isWorthHolding(action)) {
+                held.add((ExternalAction) action);
+            }
+        }
+    }
+
+    /** Chooses the timer to wait for. Returns false if there is none. */
+    private boolean aim(World world) {
+        long leftNanos = end.nanos() - world.readiness().elapsedNanos();
+        List<Timer> timers = world.armed().stream().filter(Timer::isOfApplication).filter(armed -> {
+            long delay = SimulatedTime.dueNanos(armed) - world.nowNanos();
+            return delay >= SHORTEST_DELAY_NANOS && delay < leftNanos;
+        }).toList();
+        if (timers.isEmpty() || attempts++ >= MAX_ATTEMPTS) {
+            return false;
+        }
+        timer = timers.get(rng.nextInt(timers.size()));
+        releases.clear();
+        Stream.generate(this::nearTimer).limit(Math.max(held.size(), 1 + rng.nextInt(MAX_BURST))).sorted()
+                .forEach(releases::add);
+        return true;
+    }
+
+    private long nearTimer() {
+        long distance = (long) DISTANCE_NANOS.next(rng);
+        long from = SimulatedTime.dueNanos(timer) + (rng.chance(BEFORE) ? -distance : distance);
+        return SimulatedTime.roundest(from, from + distance / 10);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Leftover;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The things that the application has created in an execution and may fail to release, such as actors and threads. */
+public final class Census {
+
+    /** A timer that is due later than this does not count as the end of anything. */
+    public static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private static final int FIRST_PRUNING = 256;
+
+    private final World world;
+    private final List<Entry> entries = new ArrayList<>();
+    private int pruneAt;
+
+    /** Something that can leak. */
+    public interface Item {
+
+        boolean exists();
+
+        /** Returns true if a timeout may end the item. */
+        default boolean expires() {
+            return false;
+        }
+
+        /** Returns the number of messages or tasks that wait in the item. */
+        default int backlog() {
+            return 0;
+        }
+    }
+
+    /** @param batch equal for items that were created together; null for those from before the first command */
+    private record Entry(Node node, int incarnation, Label label, Object batch, Item item) {
+
+        boolean exists() {
+            return node.up() && node.incarnation() == incarnation && item.exists();
+        }
+    }
+
+    /** The words for an item. Its origin is computed on demand, because that needs a stack trace. */
+    private static final class Label {
+
+        private final String kind;
+        private final Supplier<String> source;
+        private String origin;
+
+        Label(String kind, Supplier<String> source) {
+            this.kind = kind;
+            this.source = source;
+        }
+
+        boolean hasOrigin() {
+            origin = origin == null ? source.get() : origin;
+            return !origin.isEmpty();
+        }
+
+        String words() {
+            return hasOrigin() ? kind + " created at " + origin : kind;
+        }
+    }
+
+    Census(World world) {
+        this.world = world;
+    }
+
+    void clear() {
+        entries.clear();
+        pruneAt = FIRST_PRUNING;
+    }
+
+    /**
+     * Records a new item. Ignores those of existing tests, which have no commands.
+     *
+     * @param kind the word for such items, such as {@code threads}
+     * @param origin returns the place of its creation, or an empty text if a runtime manages the item, as with a
+     *     sharded entity. Only the backlog of such an item counts.
+     */
+    public void add(Node node, String kind, Supplier<String> origin, Item item) {
+        if (world.deviations().areEnabled()) {
+            return;
+        }
+        if (entries.size() >= pruneAt) {
+            entries.removeIf(entry -> !entry.exists());
+            pruneAt = FIRST_PRUNING + 2 * entries.size();
+        }
+        Object batch = world.clients().isEmpty() ? null : world.history().steps();
+        entries.add(new Entry(node, node.incarnation(), new Label(kind, origin), batch, item));
+    }
+
+    /** Returns true if an actor or thread has a timer that fires once, and soon. */
+    public boolean hasTimeout(Endpoint owner) {
+        return world.armed().stream().anyMatch(timer -> timer.owner() == owner && !timer.isPeriodic()
+                && timer.deadlineNanos() - world.nowNanos() < SOON_NANOS);
+    }
+
+    /** Returns the items that exist now, by node and origin. */
+    public List<Leftover> leftovers() {
+        Map<List<String>, List<Entry>> groups = new LinkedHashMap<>();
+        List<Leftover> leftovers = new ArrayList<>();
+        for (Entry entry : entries.stream().filter(Entry::exists).toList()) {
+            if (entry.batch != null && entry.label.hasOrigin()) {
+                groups.computeIfAbsent(List.of(entry.node.name(), entry.label.words()), key -> new ArrayList<>())
+                        .add(entry);
+            }
+            int backlog = entry.item.backlog();
+            if (backlog > 0) {
+                leftovers.add(new Leftover(entry.node.name(), "messages that wait for " + entry.label.words(), backlog,
+                        entry.item.expires() ? 0 : backlog));
+            }
+        }
+        groups.forEach((key, group) -> leftovers.add(new Leftover(key.get(0), key.get(1), batches(group.stream()),
+                batches(group.stream().filter(entry -> !entry.item.expires())))));
+        return leftovers;
+    }
+
+    private static int batches(Stream<Entry> entries) {
+        return (int) entries.map(Entry::batch).distinct().count();
+    }
+}

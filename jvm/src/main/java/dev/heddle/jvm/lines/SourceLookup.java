@@ -1,0 +1,50 @@
+package dev.heddle.jvm.lines;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Finds source files in the places where builds keep them. */
+public final class SourceLookup {
+
+    /** The number of folders between a module and its classes, as in Gradle's {@code build/classes/java/main}. */
+    private static final int MAX_DEPTH = 4;
+    private static final List<String> ROOTS = List.of("src/main/java", "src/main/scala", "src/main/kotlin",
+            "src/test/java", "src/test/scala", "src/test/kotlin", "src", "app", "");
+
+    private SourceLookup() {}
+
+    /**
+     * Returns the lines of a source file, or none if it cannot be found or read.
+     *
+     * @param classes the folder or jar with its classes
+     * @param path the package and the name, such as {@code com/example/Cart.java}
+     */
+    public static List<String> read(Path classes, String path) {
+        try {
+            Optional<Path> file = Stream.concat(
+                    Stream.iterate(classes.toAbsolutePath(), Objects::nonNull, Path::getParent).limit(MAX_DEPTH + 1),
+                    Stream.of(Path.of(""))).flatMap(module -> ROOTS.stream().map(module::resolve))
+                    .map(root -> root.resolve(path)).filter(Files::isRegularFile).findFirst();
+            byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : fromJarBeside(classes, path);
+            return new String(bytes, StandardCharsets.UTF_8).lines().toList();
+        } catch (IOException | InvalidPathException missing) {
+            return List.of();
+        }
+    }
+
+    private static byte[] fromJarBeside(Path classes, String path) throws IOException {
+        try (ZipFile jar = new ZipFile(classes.toString().replaceFirst("\\.jar$", "-sources.jar"))) {
+            ZipEntry entry = jar.getEntry(path);
+            return entry == null ? new byte[0] : jar.getInputStream(entry).readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.heddle.jvm.race;
+
+import dev.heddle.harness.library.SpecialCase;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** An operation on memory that a thread is about to make. */
+public sealed interface Access {
+
+    /** Returns the object that holds the memory, or null for a static field. */
+    Object target();
+
+    /** Returns true if this access races with another to the same target. May run {@code hashCode} of a key. */
+    boolean conflictsWith(Access other);
+
+    /** Returns false if a race of this access may be intended. */
+    boolean isHarmful();
+
+    /** Returns the memory in words. */
+    String subject();
+
+    /** Returns the operation in words. */
+    String action();
+
+    /** @param name the declaring class with slashes, a dot, and the name of a field that is not volatile */
+    record OfField(Object target, String name, boolean writes) implements Access {
+
+        @Override
+        public boolean conflictsWith(Access other) {
+            return other instanceof OfField field && name.equals(field.name) && (writes || field.writes);
+        }
+
+        @Override
+        public boolean isHarmful() {
+            return target != null && isActor(target.getClass());
+        }
+
+        private static boolean isActor(Class<?> type) {
+            return type != null && (SpecialCase.ACTOR.appliesTo(type.getName()) || isActor(type.getSuperclass())
+                    || Stream.of(type.getInterfaces()).anyMatch(OfField::isActor));
+        }
+
+        @Override
+        public String subject() {
+            return name.startsWith("scala/runtime/")
+                    ? "a captured variable"
+                    : (isHarmful() ? "the actor's field " : "the field ") + name.substring(name.lastIndexOf('/') + 1);
+        }
+
+        @Override
+        public String action() {
+            return writes ? "writes it" : "reads it";
+        }
+    }
+
+    /** An access to an element of an array. */
+    record OfElement(Object target, int index, boolean writes) implements Access {
+
+        @Override
+        public boolean conflictsWith(Access other) {
+            return other instanceof OfElement element && index == element.index && (writes || element.writes);
+        }
+
+        @Override
+        public boolean isHarmful() {
+            return false;
+        }
+
+        @Override
+        public String subject() {
+            return "an element of " + target.getClass().getSimpleName();
+        }
+
+        @Override
+        public String action() {
+            return writes ? "writes it" : "reads it";
+        }
+    }
+
+    /**
+     * A call to an object that is not thread-safe.
+     *
+     * @param receiver the target, or one of its views or iterators
+     * @param key the first argument if it is an object, or else null
+     */
+    record OfCall(Object target, Object receiver, String method, Object key) implements Access {
+
+        @Override
+        public boolean conflictsWith(Access other) {
+            if (!(other instanceof OfCall call)) {
+                return false;
+            }
+            CallEffect own = CallEffect.of(this);
+            CallEffect theirs = CallEffect.of(call);
+            if (own == CallEffect.UNKNOWN || theirs == CallEffect.UNKNOWN) {
+                return false;
+            } else if (own == CallEffect.CHANGES || theirs == CallEffect.CHANGES) {
+                return true;
+            }
+            return own != CallEffect.READS && theirs != CallEffect.READS && receiver == call.receiver
+                    && Objects.equals(key, call.key);
+        }
+
+        /** Returns false for a look at the size, which is at worst out of date. */
+        @Override
+        public boolean isHarmful() {
+            return !method.matches("size|length|isEmpty|nonEmpty");
+        }
+
+        @Override
+        public String subject() {
+            Class<?> type = (receiver instanceof HashSet || receiver instanceof TreeSet ? receiver : target).getClass();
+            String name = UnsafeObjects.libraryClass(type).getName().replaceAll(".*\\.|\\$.*", "");
+            return ("AEIOU".indexOf(name.charAt(0)) < 0 ? "a " : "an ") + name;
+        }
+
+        @Override
+        public String action() {
+            return method.equals("<init>") ? "copies it" : "calls "
+                    + method.replace("$plus", "+").replace("$minus", "-").replace("$eq", "=").replace("$colon", ":");
+        }
+    }
+}

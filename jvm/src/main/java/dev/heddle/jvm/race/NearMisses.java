@@ -1,0 +1,89 @@
+package dev.heddle.jvm.race;
+
+import dev.heddle.harness.world.Preemptions.Sharing;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Learns which variables several actors, tasks or threads touch, and at which places their accesses conflict. A
+ * variable is a field, or all objects of a class.
+ */
+public final class NearMisses {
+
+    /** The number of objects of each variable whose last access is remembered. */
+    private static final int RECENT = 12;
+
+    private final Set<String> shared;
+    private final Map<String, Recent> variables = new HashMap<>();
+
+    /** The last access to an object. */
+    private static final class Use {
+        Object object;
+        Object user;
+        String place;
+        boolean written;
+    }
+
+    /** The objects of a variable, the most recently used first. */
+    private static final class Recent {
+        final List<Use> uses = new ArrayList<>();
+        final Set<String> conflictingPlaces = new HashSet<>();
+        boolean shared;
+
+        Use useOf(Object object) {
+            int i = 0;
+            while (i < uses.size() && uses.get(i).object != object) {
+                i++;
+            }
+            if (i == uses.size()) {
+                Use fresh = i < RECENT ? new Use() : uses.remove(i - 1);
+                fresh.object = object;
+                fresh.user = null;
+                uses.add(0, fresh);
+            } else if (i > 0) {
+                uses.add(0, uses.remove(i));
+            }
+            return uses.get(0);
+        }
+    }
+
+    /** @param shared the names of the variables that are known to be shared, to which this class adds */
+    public NearMisses(Set<String> shared) {
+        this.shared = shared;
+    }
+
+    /** Records an access, and returns what is known about its variable and its place. */
+    public Sharing record(String variable, Object object, Object user, boolean writes, String place) {
+        Recent recent = variables.get(variable);
+        if (recent == null) {
+            recent = new Recent();
+            recent.shared = shared.contains(variable);
+            variables.put(variable, recent);
+        }
+        Use last = recent.useOf(object);
+        if (last.user != user && last.user != null) {
+            recent.shared = true;
+            shared.add(variable);
+            if (writes || last.written) {
+                recent.conflictingPlaces.add(place);
+                recent.conflictingPlaces.add(last.place);
+            }
+        }
+        if (writes || last.user != user || !last.written) {
+            last.user = user;
+            last.place = place;
+            last.written = writes;
+        }
+        return !recent.shared ? Sharing.NONE
+                : recent.conflictingPlaces.contains(place) ? Sharing.CONFLICTING : Sharing.SHARED;
+    }
+
+    /** Forgets all objects, so that they can be collected. */
+    public void clear() {
+        variables.clear();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.heddle.jvm.race;
+
+import dev.heddle.jvm.rewriting.Memory;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes the objects of Java's and Scala's libraries that are not thread-safe, and remembers their origins. */
+public final class UnsafeObjects {
+
+    private static final Pattern CONTAINER = Pattern.compile("java\\.lang\\.StringBuilder|java\\.util\\.(ArrayList"
+            + "|LinkedList|ArrayDeque|PriorityQueue|(Linked|Identity|Weak)?HashMap|TreeMap|EnumMap|RegularEnumSet)"
+            + "|scala\\.collection\\.mutable\\.(ArrayBuffer|ListBuffer|ArrayDeque|Queue|Stack|PriorityQueue"
+            + "|StringBuilder|(Hash|LinkedHash|Tree)(Map|Set)|AnyRefMap|ListMap)");
+    private static final Pattern TOOL = Pattern.compile("java\\.(text\\.(SimpleDate|Decimal)Format"
+            + "|util\\.(GregorianCalendar|regex\\.Matcher)|security\\.MessageDigest\\$Delegate.*)");
+    /** The classes that pass calls on to another object without a lock, and the fields that hold that object. */
+    private static final Pattern VIEW = Pattern.compile("java\\.util\\.((Linked)?HashSet|TreeSet"
+            + "|Collections\\$(Unmodifiable.*|SetFromMap))|(" + CONTAINER.pattern() + ")\\$(?!.*Entry$).+"
+            + "|scala\\.collection\\.mutable\\.(ArrayBufferView|CheckedIndexedSeqView\\$CheckedIterator)");
+    private static final Pattern BACKING = Pattern.compile("this\\$0|\\$outer|map|m|c|i|root|underlying|(.*\\$)?self");
+    /** Stand for the offset of that field in a class that is no view. */
+    private static final long UNSAFE_ITSELF = -1;
+    private static final long OTHER = -2;
+    /** The number of the first and of the latest objects of each place whose origin is kept. */
+    private static final int KEPT = 64;
+
+    /** By the names of classes, because the first use of a class's identity hash may change an execution. */
+    private final Map<String, Long> offsets = new HashMap<>();
+    private final Map<String, List<WeakReference<Object>>> created = new HashMap<>();
+    private final Function<Supplier<Long>, Long> outside;
+
+    /** @param outside runs code outside of the simulation */
+    public UnsafeObjects(Function<Supplier<Long>, Long> outside) {
+        this.outside = outside;
+    }
+
+    /** Returns the object that is not thread-safe and holds the contents of a receiver, or null if there is none. */
+    public Object behind(Object receiver) {
+        if (receiver == null) {
+            return null;
+        }
+        Long offset = offsets.get(receiver.getClass().getName());
+        if (offset == null) {
+            offset = outside.apply(() -> offsetOfBacking(receiver.getClass()));
+            offsets.put(receiver.getClass().getName(), offset);
+        }
+        return offset == UNSAFE_ITSELF ? receiver
+                : offset == OTHER ? null : behind(Memory.UNSAFE.getReference(receiver, offset));
+    }
+
+    private static long offsetOfBacking(Class<?> type) {
+        String name = libraryClass(type).getName();
+        if (CONTAINER.matcher(name).matches() || TOOL.matcher(name).matches()) {
+            return UNSAFE_ITSELF;
+        } else if (!VIEW.matcher(type.getName()).matches()) {
+            return OTHER;
+        }
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .filter(field -> BACKING.matcher(field.getName()).matches() && !field.getType().isPrimitive()
+                        && !Modifier.isStatic(field.getModifiers()))
+                .map(field -> Memory.offset(field.getDeclaringClass(), field.getName())).findFirst().orElse(OTHER);
+    }
+
+    /** Returns a class of Java or Scala itself, or else the nearest such superclass. */
+    static Class<?> libraryClass(Class<?> type) {
+        return type.getName().matches("(java|scala)\\..*") ? type : libraryClass(type.getSuperclass());
+    }
+
+    /** Returns true for an object that computes with its own fields, such as a format. */
+    static boolean isTool(Object target) {
+        return TOOL.matcher(libraryClass(target.getClass()).getName()).matches();
+    }
+
+    /** Records the place at which an object was created. Must be called outside of the simulation. */
+    public void created(Object object, String place) {
+        List<WeakReference<Object>> objects = created.computeIfAbsent(place, any -> new ArrayList<>());
+        if (objects.size() == 3 * KEPT) {
+            objects.subList(KEPT, 2 * KEPT).clear();
+        }
+        objects.add(new WeakReference<>(object));
+    }
+
+    /** Returns the place at which the target of an access was created. */
+    public Optional<String> origin(Object target) {
+        return created.keySet().stream().sorted().filter(place -> target != null
+                && created.get(place).stream().anyMatch(known -> known.refersTo(target))).findFirst();
+    }
+
+    public void forgetOrigins() {
+        created.clear();
+    }
+}

@@ -1,0 +1,120 @@
+package dev.heddle.loading;
+
+import dev.heddle.harness.coverage.CodeUnderTest;
+import dev.heddle.harness.coverage.SourceFile;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.jvm.lines.BranchProbes;
+import dev.heddle.jvm.lines.LineAnalysis;
+import dev.heddle.jvm.lines.SourceLookup;
+import dev.heddle.jvm.rewriting.Scope;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The classes that a loader has defined from its class path. */
+final class LoadedCode implements CodeUnderTest {
+
+    final Queue<Class<?>> application = new ConcurrentLinkedQueue<>();
+
+    private final ClassPath classPath;
+    private final Scopes scopes;
+    private final Set<String> libraries = new ConcurrentSkipListSet<>();
+
+    LoadedCode(ClassPath classPath, Scopes scopes) {
+        this.classPath = classPath;
+        this.scopes = scopes;
+    }
+
+    /** Records a new class. Must be called outside of any simulation. */
+    void defined(Class<?> type, ClassPathEntry source) {
+        Scope scope = scopes.of(nameOf(type));
+        if (scope == Scope.APPLICATION) {
+            // The first lookup hashes an object, which must not happen within an execution.
+            BranchProbes.of(type);
+            application.add(type);
+        } else if (scope == Scope.LIBRARY && ApplicationCode.contains(type.getName())
+                && !SpecialCase.INFRASTRUCTURE.appliesTo(type.getName())) {
+            libraries.add(source instanceof ClassPathEntry.Jar
+                    ? source.path().getFileName().toString()
+                    : type.getPackageName().isEmpty() ? type.getName() : type.getPackageName());
+        }
+    }
+
+    private static String nameOf(Class<?> type) {
+        return type.getName().replace('.', '/');
+    }
+
+    private Stream<boolean[]> flags() {
+        return application.stream().map(BranchProbes::of).filter(Objects::nonNull);
+    }
+
+    @Override
+    public void reset() {
+        flags().forEach(flags -> Arrays.fill(flags, false));
+    }
+
+    @Override
+    public int branches() {
+        return flags().mapToInt(LoadedCode::count).sum();
+    }
+
+    private static int count(boolean[] flags) {
+        int count = 0;
+        for (boolean flag : flags) {
+            count += flag ? 1 : 0;
+        }
+        return count;
+    }
+
+    @Override
+    public List<SourceFile> sources() {
+        return analysis().sources((name, path) -> SourceLookup.read(classPath.find(name + ".class").path(), path));
+    }
+
+    @Override
+    public byte[] executionData() {
+        try {
+            return analysis().executionData();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Includes the neighbours of the classes that have run, so that an actor which never started shows too. */
+    private LineAnalysis analysis() {
+        Map<String, boolean[]> ran = new HashMap<>();
+        application.forEach(type -> ran.put(nameOf(type), BranchProbes.of(type)));
+        ran.values().removeIf(flags -> flags == null || count(flags) == 0);
+        Set<String> packages = ran.keySet().stream().map(LoadedCode::packageOf).collect(Collectors.toSet());
+        Set<Path> sources =
+                ran.keySet().stream().map(name -> classPath.find(name + ".class").path()).collect(Collectors.toSet());
+        LineAnalysis analysis = new LineAnalysis();
+        classPath.entries().stream().filter(entry -> sources.contains(entry.path())).flatMap(ClassPathEntry::classes)
+                .map(resource -> resource.substring(0, resource.lastIndexOf('.')))
+                .filter(name -> packages.contains(packageOf(name)) && scopes.of(name) == Scope.APPLICATION)
+                .forEach(name -> analysis.add(name, classPath.read(name + ".class"), ran.get(name)));
+        return analysis;
+    }
+
+    private static String packageOf(String name) {
+        return name.substring(0, name.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public List<Remark> remarks() {
+        return libraries.stream().map(name -> new Remark(Remark.Topic.NOT_PREEMPTED, name)).toList();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.heddle.runner;
+
+import dev.heddle.harness.coverage.SourceFile;
+import dev.heddle.harness.coverage.SourceFile.Role;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The code that the executions of this process have run.
+ *
+ * @param growth the number of branches that had run, by the number of executions that had begun. It is sampled in real
+ *     time, so it differs a little between runs.
+ * @param executionData the contents of JaCoCo's file
+ */
+public record ReachedCode(
+        List<SourceFile> sources, SortedMap<Long, Integer> growth, byte[] executionData, List<Remark> remarks) {
+
+    static final ReachedCode NONE = new ReachedCode(List.of(), new TreeMap<>(), new byte[0], List.of());
+
+    /** Returns a line such as {@code 120 of 150 lines ran; 2 handlers and 1 catch block never did}. */
+    public String summary() {
+        long handlers = count(Role.HANDLER);
+        long catches = count(Role.CATCH);
+        String missed =
+                (handlers == 0 ? "" : Quantity.of(handlers, "handler")) + (handlers * catches > 0 ? " and " : "")
+                        + (catches == 0 ? "" : Quantity.of(catches, "catch block"));
+        return Quantity.of(sources.stream().mapToLong(SourceFile::reachedLines).sum()) + " of "
+                + Quantity.of(sources.stream().mapToLong(file -> file.lines().size()).sum(), "line") + " ran"
+                + (missed.isEmpty() ? "" : "; " + missed + " never did");
+    }
+
+    private long count(Role role) {
+        return sources.stream().flatMap(file -> file.unreached().stream()).filter(block -> block.role() == role)
+                .count();
+    }
+}

@@ -1,0 +1,243 @@
+package dev.heddle.cases;
+
+import static dev.heddle.api.akka.Actors.node;
+
+import akka.actor.AbstractActor;
+import akka.actor.AbstractActorWithStash;
+import akka.actor.ActorRef;
+import akka.actor.Props;
+import akka.actor.ReceiveTimeout;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Cluster;
+import akka.remote.artery.QuarantinedEvent;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.StandIn;
+import dev.heddle.api.akka.Actors;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Mistakes that break no property of their scenarios, or only rarely. */
+public final class SilentMistakes {
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private SilentMistakes() {}
+
+    private static final class Statistics {
+        int requests;
+    }
+
+    /** Answers each command, and does some work for it. */
+    private static final class Desk extends AbstractActorWithStash {
+
+        final Consumer<Desk> work;
+        final Statistics statistics = new Statistics();
+        final ThreadLocal<Boolean> visited = ThreadLocal.withInitial(() -> false);
+        final ReentrantLock lock = new ReentrantLock();
+        final scala.collection.mutable.ArrayBuffer<Object> buffer = new scala.collection.mutable.ArrayBuffer<>();
+        int count;
+        long idleAtNanos;
+
+        Desk(Consumer<Desk> work) {
+            this.work = work;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("go", go -> {
+                        getSender().tell("done", getSelf());
+                        work.accept(this);
+                    })
+                    .match(ReceiveTimeout.class, this::fallAsleep)
+                    .build();
+        }
+
+        private void fallAsleep(ReceiveTimeout timeout) {
+            idleAtNanos = System.nanoTime();
+        }
+
+        void inFuture(Runnable code) {
+            CompletableFuture.runAsync(code, getContext().getDispatcher());
+        }
+
+        void spawn(boolean expires) {
+            getContext().actorOf(Props.create(PerRequest.class, () -> new PerRequest(expires)));
+        }
+    }
+
+    private static final class PerRequest extends AbstractActor {
+
+        PerRequest(boolean expires) {
+            if (expires) {
+                getContext().setReceiveTimeout(Duration.ofSeconds(20));
+            }
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchAny(timeout -> getContext().stop(getSelf())).build();
+        }
+    }
+
+    private static Scenario desk(Consumer<Desk> work) {
+        return Scenario.of(node("desk", n -> new Desk(work))).clientsSend(rng -> "go").maxCommands(24)
+                .check(Property.answersEachCommand(MINUTE));
+    }
+
+    private static void require(boolean condition) {
+        if (!condition) {
+            throw new IllegalStateException();
+        }
+    }
+
+    static Scenario actorField() {
+        return desk(desk -> desk.inFuture(() -> desk.count++));
+    }
+
+    static Scenario plainField() {
+        return desk(desk -> desk.inFuture(() -> desk.statistics.requests++));
+    }
+
+    static Scenario scalaBuffer() {
+        return desk(desk -> {
+            desk.inFuture(() -> desk.buffer.iterator().hasNext());
+            desk.buffer.addOne(1);
+        });
+    }
+
+    static Scenario lateSender() {
+        return desk(desk -> desk.inFuture(() -> desk.getSender()));
+    }
+
+    static Scenario awaitedSender() {
+        return desk(desk -> CompletableFuture.runAsync(() -> desk.getSender()).join());
+    }
+
+    static Scenario typedContext() {
+        return desk(desk -> Adapter.spawnAnonymous(desk.getContext(), Behaviors.setup(context -> {
+            CompletableFuture.runAsync(() -> context.getChildren());
+            return Behaviors.empty();
+        })));
+    }
+
+    /** A service that is thread-safe in reality. */
+    public interface Archive {
+        void keep(Object item);
+    }
+
+    static Scenario standIn() {
+        StandIn<Archive> archive = Scenario.standIn(Archive.class, () -> new ArrayList<>()::add);
+        return desk(desk -> desk.inFuture(() -> archive.client().keep(1))).uses(archive);
+    }
+
+    static Scenario threadLocal() {
+        return desk(desk -> {
+            require(desk.count++ == 0 || desk.visited.get());
+            desk.visited.set(true);
+        });
+    }
+
+    static Scenario keptLock() {
+        return desk(desk -> require(desk.lock.tryLock()));
+    }
+
+    static Scenario leaks() {
+        return desk(desk -> {
+            desk.spawn(false);
+            desk.stash();
+            new Thread(LockSupport::park).start();
+            desk.getContext().getSystem().scheduler()
+                    .scheduleAtFixedRate(MINUTE, MINUTE, () -> {}, desk.getContext().getDispatcher());
+        });
+    }
+
+    static Scenario leakedConnections() {
+        return desk(desk -> {
+            try {
+                int port = desk.count == 0 ? new ServerSocket(0).getLocalPort() : desk.count;
+                desk.count = new Socket("localhost", port).getPort();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    static Scenario forbiddenLeak() {
+        return desk(desk -> desk.spawn(false)).check(Property.noLeaks(MINUTE, 2));
+    }
+
+    static Scenario expiringChildren() {
+        return desk(desk -> desk.spawn(true));
+    }
+
+    static Scenario checkedExpiringChildren() {
+        return expiringChildren().check(Property.noLeaks(MINUTE, 0));
+    }
+
+    static Scenario boundedChildren() {
+        return desk(desk -> {
+            if (desk.count++ < 5) {
+                desk.spawn(false);
+            }
+        });
+    }
+
+    static Scenario visibleChildren() {
+        return expiringChildren().always("childless", states -> states.all(PerRequest.class).isEmpty());
+    }
+
+    static Scenario noSubject() {
+        return desk(desk -> {}).always("childless", states -> states.all(PerRequest.class).isEmpty());
+    }
+
+    /** Fails if a command arrives just after an idle timeout. A heartbeat hides that timeout among other events. */
+    static Scenario idleWindow() {
+        return Actors
+                .cluster(1, system -> system.classicSystem().actorOf(Props.create(Desk.class, () -> new Desk(desk -> {
+                    desk.getContext().setReceiveTimeout(Duration.ofSeconds(5));
+                    require(desk.idleAtNanos == 0 || System.nanoTime() - desk.idleAtNanos > 200_000);
+                })))).clientsSend(rng -> "go");
+    }
+
+    /** Watches more remote actors at once than the buffer of system messages can hold. */
+    private static final class Watcher extends AbstractActor {
+
+        private final List<ActorRef> remote = new ArrayList<>();
+
+        @Override
+        public Receive createReceive() {
+            getContext().getSystem().getEventStream().subscribe(getSelf(), QuarantinedEvent.class);
+            return receiveBuilder()
+                    .matchEquals("go", go -> Cluster.get(getContext().getSystem()).state().getMembers().forEach(
+                            peer -> getContext().actorSelection(peer.address() + "/user/watcher").tell(1, getSelf())))
+                    .matchEquals(1, spawn -> IntStream.range(0, 50)
+                            .forEach(i -> getSender().tell(2, getContext().actorOf(Props.empty()))))
+                    .matchEquals(2, child -> {
+                        if (remote.add(getSender()) && remote.size() == 100) {
+                            remote.forEach(getContext()::watch);
+                        }
+                    })
+                    .match(QuarantinedEvent.class, event -> require(false))
+                    .build();
+        }
+    }
+
+    static Scenario manyWatches() {
+        return Actors.cluster(2, system -> system.classicSystem().actorOf(Props.create(Watcher.class, Watcher::new),
+                "watcher")).config("akka.remote.artery.advanced.system-message-buffer-size = 20")
+                .clientsSend(rng -> "go").maxCommands(1);
+    }
+}
