@@ -74,7 +74,9 @@ public final class StandIn<T> implements Service<T> {
         } else if (context == null) {
             throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
         }
-        Object result = Internals.call(method, instance(), arguments);
+        Object result = caller == null
+                ? Internals.call(method, instance(), arguments)
+                : callAtomically(caller, method, arguments);
         if (result == null || !(result instanceof CompletionStage<?> || Scala.isFuture(result))) {
             return result;
         }
@@ -82,6 +84,18 @@ public final class StandIn<T> implements Service<T> {
                 + Stream.ofNullable(arguments).flatMap(Stream::of).map(ObjectText::of)
                         .collect(Collectors.joining(", ", "(", ")")));
         return result instanceof CompletionStage<?> stage ? after(arrived, stage) : Scala.after(arrived, result);
+    }
+
+    /** The real service is thread-safe, so the stand-in need not be. */
+    private @Nullable Object callAtomically(SimulatedThread caller, Method method, Object[] arguments)
+            throws Throwable {
+        Runnable end = caller.withoutPreemption();
+        try {
+            caller.process().jvm().ignoreRacesIn(instance().getClass());
+            return Internals.call(method, instance(), arguments);
+        } finally {
+            end.run();
+        }
     }
 
     /**

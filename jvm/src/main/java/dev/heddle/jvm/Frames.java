@@ -20,9 +20,7 @@ final class Frames {
     private static final ClassValue<Boolean> IS_LOCKING = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return type.getModule().isNamed()
-                    ? LOCKING.stream().anyMatch(type.getName()::startsWith)
-                    : SpecialCase.ATOMIC.appliesTo(type.getName());
+            return type.getModule().isNamed() && LOCKING.stream().anyMatch(type.getName()::startsWith);
         }
     };
 

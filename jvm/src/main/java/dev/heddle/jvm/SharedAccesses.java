@@ -6,7 +6,11 @@ import dev.heddle.harness.world.Preemptions.Sharing;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.NearMisses;
 import dev.heddle.jvm.race.UnsafeObjects;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Preempts running code at its operations on memory, and reports data races.
@@ -26,6 +30,8 @@ final class SharedAccesses {
 
     private final SimulatedJvm jvm;
     private final Preemptions preemptions;
+    /** The races of this execution. A loop can reach one many times during a preemption. */
+    private final Set<List<Object>> reported = new HashSet<>();
     private boolean concurrent;
     private boolean enabled;
     /** The thread of the last operation if that was on conflicting memory, or else null. */
@@ -39,6 +45,8 @@ final class SharedAccesses {
 
     void reset() {
         nearMisses.clear();
+        reported.clear();
+        lastInConflict = null;
         unsafe.forgetOrigins();
         concurrent = false;
         update();
@@ -63,7 +71,7 @@ final class SharedAccesses {
     void access(SimulatedThread thread, Access access, String variable, boolean writes, String place) {
         if (isWatched(thread)) {
             if (jvm.isPreempted()) {
-                lookForWitness(thread, access);
+                lookForWitness(thread, access, place);
             }
             reach(thread, nearMisses.record(variable, access.target(), user(thread), writes, place), access, place);
         }
@@ -110,6 +118,7 @@ final class SharedAccesses {
         lastInConflict = sharing == Sharing.CONFLICTING ? thread : null;
         if (preemptions.reach(thread.owner(), place, aim, () -> Frames.canBePreempted(thread))) {
             thread.nextAccess = access;
+            thread.preemptedAtStep = jvm.world.history().steps();
             try {
                 thread.preempt(place);
             } finally {
@@ -118,13 +127,13 @@ final class SharedAccesses {
         }
     }
 
-    private void lookForWitness(SimulatedThread thread, Access access) {
+    private void lookForWitness(SimulatedThread thread, Access access, String place) {
         for (int i = 0; i < jvm.suspended.size(); i++) {
             SimulatedThread other = jvm.suspended.get(i);
             Access waiting = other.nextAccess;
             if (waiting != null && waiting.target() == access.target() && other.process == thread.process
-                    && conflict(waiting, access)) {
-                other.nextAccess = null;
+                    && areUnlocked(waiting, access) && conflict(thread, waiting, access) && other.nextAccess == waiting
+                    && reported.add(List.of(other.preemptedAtStep, place, access.action()))) {
                 SimulatedJvm.runOutside(() -> jvm.raced(new DataRace(thread.process.node().name(),
                         access.subject() + unsafe.origin(access.target()).map(" (created at %s)"::formatted).orElse(""),
                         waiting.isHarmful() && access.isHarmful(),
@@ -133,12 +142,22 @@ final class SharedAccesses {
         }
     }
 
-    private boolean conflict(Access one, Access other) {
+    /** Returns false if the lock of a synchronized wrapper keeps two accesses apart. */
+    private boolean areUnlocked(Access one, Access other) {
+        List<Object> locks = Stream.of(unsafe.lockOf(one), unsafe.lockOf(other)).filter(Objects::nonNull).toList();
+        return locks.size() < 2
+                && locks.stream().noneMatch(lock -> Thread.holdsLock(lock) || jvm.locks.holder(lock) != null);
+    }
+
+    /** Compares two accesses on the running thread, so that their keys get their hashes from its process. */
+    private boolean conflict(SimulatedThread thread, Access one, Access other) {
+        Runnable end = thread.withoutPreemption();
         try {
-            return one instanceof Access.OfCall ? jvm.observe(() -> one.conflictsWith(other))
-                    : one.conflictsWith(other);
-        } catch (RuntimeException unreadableKey) {
+            return one.conflictsWith(other);
+        } catch (RuntimeException | LinkageError unreadable) {
             return false;
+        } finally {
+            end.run();
         }
     }
 
@@ -153,6 +172,6 @@ final class SharedAccesses {
     }
 
     private boolean isWatched(SimulatedThread thread) {
-        return enabled && canRunBesideOthers(thread);
+        return enabled && thread.atomic == 0 && canRunBesideOthers(thread);
     }
 }

@@ -29,7 +29,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -54,6 +56,7 @@ public final class SimulatedJvm {
     private boolean sharesDatabase;
     private Object attachment;
     private Consumer<DataRace> onRace;
+    private final Set<String> withoutRaces = new HashSet<>();
 
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess[] latest;
@@ -292,7 +295,16 @@ public final class SimulatedJvm {
         onRace = handler;
     }
 
+    /** Ignores the races whose accesses are all in the code of a class, such as the futures of a stand-in. */
+    public void ignoreRacesIn(Class<?> type) {
+        withoutRaces.add(type.getName());
+    }
+
     void raced(DataRace race) {
+        if (race.sides().stream().allMatch(
+                side -> !side.stack().isEmpty() && withoutRaces.contains(side.stack().get(0).getClassName()))) {
+            return;
+        }
         ProjectSettings settings = loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT;
         if (settings.failOnRaces() == FailingRaces.ALL
                 || settings.failOnRaces() == FailingRaces.HARMFUL && race.harmful()) {
@@ -383,6 +395,7 @@ public final class SimulatedJvm {
         background.releaseResources();
         machines.forEach(SimulatedMachine::reset);
         accesses.reset();
+        withoutRaces.clear();
         background.statics = statics;
         observed = background;
     }

@@ -62,8 +62,11 @@ public final class SimulatedThread {
     boolean notified;
     /** The message, timer or task that the thread was handling when it was last suspended. */
     Pending handled;
+    /** The number of nested calls of {@link #withoutPreemption}. */
+    int atomic;
     /** The access before which the thread is preempted, or null. */
     Access nextAccess;
+    long preemptedAtStep;
     /** The number of times that the thread has been suspended. */
     int suspensions;
     /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
@@ -286,6 +289,12 @@ public final class SimulatedThread {
                 process.jvm.raced(new DataRace(process.node().name(), subject, true, List.of(side)));
             }
         });
+    }
+
+    /** Begins code that is not preempted, and whose accesses are no races. Returns the action that ends it. */
+    public Runnable withoutPreemption() {
+        atomic++;
+        return () -> atomic--;
     }
 
     // ---- waiting ----

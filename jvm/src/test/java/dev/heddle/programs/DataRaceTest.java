@@ -9,6 +9,7 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ class DataRaceTest {
         Consumer<Set<Object>> add = own -> own.add(new Object());
         expect("calls next", races(set, add, own -> own.iterator().next()));
         expect("calls contains", races(set, add, own -> Collections.unmodifiableSet(own).contains(1)));
-        expect("copies it", races(set, add, own -> new ArrayList<>(own)));
+        expect("reads all of it", races(set, add, own -> new ArrayList<>(own)));
     }
 
     @Test
@@ -133,6 +134,42 @@ class DataRaceTest {
         assertEquals(Set.of(), races(map, own -> own.computeIfAbsent(1, key -> 3), own -> own.remove(3)));
         assertEquals(Set.of(), races(() -> new ArrayList<>(List.of(1, 2)), own -> own.set(0, 3), own -> own.set(1, 3)));
         expect("calls merge", races(map, own -> own.merge(1, 1, Integer::sum), own -> own.merge(1, 1, Integer::sum)));
+    }
+
+    @Test
+    void aLookAtTheSizeDoesNotHideTheNextAccess() {
+        Consumer<List<Object>> add = list -> list.add(list.size());
+        expect("calls add at _, while n1/b calls add", races(ArrayList::new, add, add));
+    }
+
+    @Test
+    void methodsThatGoThroughACollectionAreAccesses() {
+        Supplier<List<Integer>> list = () -> new ArrayList<>(List.of(2, 1));
+        expect("calls sort", races(list, own -> Collections.sort(own), own -> own.get(0)));
+        expect("calls removeIf", races(list, own -> own.removeIf(item -> item > 1), own -> own.stream()));
+        expect("reads all of it", races(list, own -> own.add(3), own -> note("it has " + own)));
+        expect("reads all of it", races(list, own -> own.add(3), own -> new HashSet<>().addAll(own)));
+    }
+
+    @Test
+    void aSynchronizedCollectionNeedsItsLockForIterating() {
+        Supplier<List<Integer>> list = () -> Collections.synchronizedList(new ArrayList<>(List.of(1)));
+        expect("calls stream", races(list, own -> own.add(2), own -> own.stream()));
+        assertEquals(Set.of(), races(list, own -> own.add(2), own -> Collections.unmodifiableList(own).get(0)));
+        assertEquals(Set.of(), races(list, own -> own.add(2), own -> {
+            synchronized (own) {
+                own.iterator().next();
+            }
+        }));
+    }
+
+    @SuppressWarnings("serial")
+    private static final class Names extends ArrayList<String> {}
+
+    @Test
+    void aSubclassOfACollectionAndABitSetAreNotThreadSafe() {
+        expect("an ArrayList (created", races(() -> new Names(), own -> own.add("a"), own -> own.add("b")));
+        expect("a BitSet", races(BitSet::new, own -> own.set(1), own -> own.set(2)));
     }
 
     @Test

@@ -203,6 +203,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         /** Returns the code that has run. Must be called before any find is replayed. */
         ReachedCode reached() {
             sampleBranches();
+            growth.put(Math.max(1, campaign.counts().executions()), growth.get(growth.lastKey()));
             return code.map(own -> new ReachedCode(own.sources(), growth, own.executionData(), own.remarks()))
                     .orElse(ReachedCode.NONE);
         }

@@ -20,7 +20,7 @@ public record ReachedCode(
 
     static final ReachedCode NONE = new ReachedCode(List.of(), new TreeMap<>(), new byte[0], List.of());
 
-    /** Returns a line such as {@code 120 of 150 lines ran; 2 handlers and 1 catch block never did}. */
+    /** Returns a line such as {@code 120 of 150 lines ran at least in part; 2 handlers never ran}. */
     public String summary() {
         long handlers = count(Role.HANDLER);
         long catches = count(Role.CATCH);
@@ -29,7 +29,7 @@ public record ReachedCode(
                         + (catches == 0 ? "" : Quantity.of(catches, "catch block"));
         return Quantity.of(sources.stream().mapToLong(SourceFile::reachedLines).sum()) + " of "
                 + Quantity.of(sources.stream().mapToLong(file -> file.lines().size()).sum(), "line") + " ran"
-                + (missed.isEmpty() ? "" : "; " + missed + " never did");
+                + (missed.isEmpty() ? "" : " at least in part; " + missed + " never ran");
     }
 
     private long count(Role role) {

@@ -20,7 +20,8 @@ final class Subjects {
         if (before == null || found && !before) {
             seen.put(type.getName(), found);
             cluster.remark(new Remark(found ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
-                    property + " never saw an actor of the class " + type.getSimpleName()));
+                    property + " never saw an actor of the class "
+                            + type.getName().replaceAll(".*\\.", "").replace('$', '.')));
         }
     }
 }

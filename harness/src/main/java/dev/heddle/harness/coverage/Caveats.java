@@ -50,6 +50,10 @@ public record Caveats(Set<Remark> remarks) {
         if (races().size() > MAX_NAMED) {
             lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + ", which --json lists");
         }
+        if (!races().isEmpty()) {
+            lines.add("to fail for races in the application's own fields, add failOnRaces=all to "
+                    + ProjectSettings.RESOURCE);
+        }
         notCovered(MAX_NAMED).forEach(line -> lines.add("not covered: " + line));
         return lines;
     }

@@ -18,13 +18,16 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
 
     public static final Leaks NONE = new Leaks(new TreeMap<>());
 
+    /** The origin under which each execution records its number of commands, even if it has left nothing. */
+    private static final String ALL_EXECUTIONS = "";
     /** Things leak if there are at least this many, and a third more than after half of the commands. */
     private static final int FEWEST = 4;
 
     /** Returns the leftovers of one execution. */
     public static Leaks of(List<Leftover> leftovers, int commands) {
         return leftovers.stream().filter(left -> left.lasting() > 0)
-                .map(left -> of(left.what(), commands, left.lasting())).reduce(NONE, Leaks::plus);
+                .map(left -> of(left.what(), commands, left.lasting()))
+                .reduce(of(ALL_EXECUTIONS, commands, 0), Leaks::plus);
     }
 
     public static Leaks of(String what, int commands, int count) {
@@ -47,8 +50,9 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
         most.forEach((what, counts) -> {
             Map.Entry<Integer, Integer> peak = Collections.max(counts.entrySet(), Map.Entry.comparingByValue());
             int half = counts.lastKey() / 2;
-            // Without a short execution to compare with, assume that each command leaves one thing.
-            int early = counts.headMap(half + 1).values().stream().max(Integer::compare).orElse(half);
+            // Without an execution of about half the length, assume that each command has left one thing.
+            boolean comparable = !most.get(ALL_EXECUTIONS).subMap(half / 2 + 1, half + 1).isEmpty();
+            int early = counts.headMap(half + 1).values().stream().reduce(comparable ? 0 : half, Math::max);
             if (peak.getValue() >= FEWEST && 3 * peak.getValue() >= 4 * early) {
                 lines.add(Quantity.of(peak.getValue()) + " " + what + " are left after "
                         + Quantity.of(peak.getKey(), "command"));

@@ -12,6 +12,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -47,8 +48,13 @@ public record Extent(
         port.takeRemarks().forEach(remark -> remarks.put(remark, 1L));
         int commands = (int) coordinator.world().clients().stream()
                 .filter(event -> !(event instanceof ClientEvent.Answered)).count();
+        Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
+        if (commands > 0) {
+            remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
+                    "leaks, because no execution came to rest (add Property.noLeaks, or settles)"), 1L);
+        }
         return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
-                faults.isEmpty() ? 0 : 1, remarks, Leaks.of(coordinator.leftovers(), commands),
+                faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
                 new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
     }
 

@@ -20,9 +20,9 @@ public record Remark(Topic topic, String text) implements Comparable<Remark> {
         NOT_PREEMPTED,
         /** A data race that does not fail. */
         RACE,
-        /** The warning for a property that has looked for objects of a class. */
+        /** The warning that a check has not found its subject, such as an actor of some class. */
         SOUGHT,
-        /** The same warning, which does not apply because the property has found such an object. */
+        /** The same warning, which does not apply because the check has found its subject in this execution. */
         SEEN;
 
         /** Returns the sorted texts of the remarks on this topic. */

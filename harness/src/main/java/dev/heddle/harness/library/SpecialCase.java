@@ -28,7 +28,7 @@ public enum SpecialCase {
     /** Libraries that come with the actor library or with tests. Nobody expects them to be searched for races. */
     INFRASTRUCTURE("org.slf4j.", "ch.qos.logback.", "org.apache.logging.", "org.opentest4j.", "org.hamcrest.", "junit.",
             "org.assertj.", "org.apiguardian.", "org.scalactic.", "sbt.", "org.reactivestreams.", "org.agrona.",
-            "com.typesafe.", "dev.heddle."),
+            "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework."),
 
     // ---- class loading ----
 
@@ -78,8 +78,6 @@ public enum SpecialCase {
             "org.apache.pekko.actor.typed.Behavior;"),
     /** The class whose frames show that an actor handles a message. */
     ACTOR_CELL("akka.actor.ActorCell;", "org.apache.pekko.actor.ActorCell;"),
-    /** A stand-in plays a real service, which is thread-safe. So the code that it calls is never preempted. */
-    ATOMIC("dev.heddle.api.StandIn;"),
     /** Netty uses the JDK's sockets if its native code is missing, so it is told that instead of being refused. */
     WITHOUT_NATIVE_CODE("*.netty");
 

@@ -22,6 +22,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ public final class Coordinator implements AutoCloseable {
     /** True if states were not checked after some step, because code was preempted. */
     private boolean unchecked;
     private ExecutionEnd end;
-    private List<Leftover> leftovers = List.of();
+    private List<Leftover> leftovers;
 
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
@@ -67,7 +68,7 @@ public final class Coordinator implements AutoCloseable {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
         HEARTBEAT.setOpaque(this, ++totalSteps);
         end = ExecutionEnd.FIND;
-        leftovers = List.of();
+        leftovers = null;
         try {
             if (!stopped()) {
                 return new Outcome.Rejected(world.uncontrolled());
@@ -258,9 +259,9 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the things that the last execution has left behind, or none if it did not come to rest. */
-    public List<Leftover> leftovers() {
-        return leftovers;
+    /** Returns the things that the last execution has left behind, or empty if it did not come to rest. */
+    public Optional<List<Leftover>> leftovers() {
+        return Optional.ofNullable(leftovers);
     }
 
     /** Returns the kind of message, timer or task that the last step handled, or an empty text. */

@@ -95,9 +95,12 @@ public final class AtTimers implements Strategy {
                 && (external instanceof Command || !external.faultFree());
     }
 
-    /** Draws further interventions, without the pauses between them. Takes all of a group, such as an outage. */
+    /** Draws further interventions, without the pauses between them. A burst with a group, such as an outage, happens at one time. */
     private void fillBurst(World world) {
         for (int draws = 0; end.atOnce() || draws < MAX_DRAWS && held.size() < releases.size(); draws++) {
+            if (end.atOnce()) {
+                releases.retainAll(List.of(releases.element()));
+            }
             Action action = end.choose(world);
             if (isWorthHolding(action)) {
                 held.add((ExternalAction) action);
@@ -116,8 +119,9 @@ public final class AtTimers implements Strategy {
             return false;
         }
         timer = timers.get(rng.nextInt(timers.size()));
+        int count = held.isEmpty() ? 1 + rng.nextInt(MAX_BURST) : releases.size();
         releases.clear();
-        Stream.generate(this::nearTimer).limit(Math.max(held.size(), 1 + rng.nextInt(MAX_BURST))).sorted()
+        Stream.generate(this::nearTimer).limit(count).sorted()
                 .forEach(releases::add);
         return true;
     }

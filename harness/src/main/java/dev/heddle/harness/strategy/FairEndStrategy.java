@@ -122,6 +122,7 @@ public final class FairEndStrategy implements Strategy {
         }
         if (probe != null && probesLeft > 0) {
             probesLeft--;
+            world.census().probesBegin();
             Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
             return new Command(Workload.PROBER, receiver.name(), probe);
         }

@@ -105,7 +105,8 @@ public record TestFailure(String type, String message, String place, List<String
     /** Returns the failure as a violation. Failures of the same type at the same line have the same shape. */
     public Violation violation() {
         return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
-                text(type, message) + at(place) + causes.stream().map(", "::concat).collect(Collectors.joining()));
+                text(type, message) + at(isRace() ? "" : place)
+                        + causes.stream().map(", "::concat).collect(Collectors.joining()));
     }
 
     /** Returns true if the test has passed its own assertions, but had a data race. */

@@ -22,6 +22,7 @@ public final class Census {
     private final World world;
     private final List<Entry> entries = new ArrayList<>();
     private int pruneAt;
+    private boolean probed;
 
     /** Something that can leak. */
     public interface Item {
@@ -33,13 +34,13 @@ public final class Census {
             return false;
         }
 
-        /** Returns the number of messages or tasks that wait in the item. */
+        /** Returns the number of messages that wait in the item. */
         default int backlog() {
             return 0;
         }
     }
 
-    /** @param batch equal for items that were created together; null for those from before the first command */
+    /** @param batch equal for items that were created together; null if no ordinary command has caused them */
     private record Entry(Node node, int incarnation, Label label, Object batch, Item item) {
 
         boolean exists() {
@@ -75,6 +76,7 @@ public final class Census {
 
     void clear() {
         entries.clear();
+        probed = false;
         pruneAt = FIRST_PRUNING;
     }
 
@@ -93,8 +95,13 @@ public final class Census {
             entries.removeIf(entry -> !entry.exists());
             pruneAt = FIRST_PRUNING + 2 * entries.size();
         }
-        Object batch = world.clients().isEmpty() ? null : world.history().steps();
+        Object batch = world.clients().isEmpty() || probed ? null : world.history().steps();
         entries.add(new Entry(node, node.incarnation(), new Label(kind, origin), batch, item));
+    }
+
+    /** Stops counting new items, because the fair end sends commands of its own until its last moment. */
+    public void probesBegin() {
+        probed = true;
     }
 
     /** Returns true if an actor or thread has a timer that fires once, and soon. */

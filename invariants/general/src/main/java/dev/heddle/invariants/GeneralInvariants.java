@@ -83,11 +83,7 @@ public final class GeneralInvariants {
      * Returns {@code no-leaks}: when the fair end is over, no node has more than some {@link Leftover}s of one origin.
      */
     public static Invariant noLeaks(int allowed) {
-        return eventually("no-leaks", (Cluster cluster) -> cluster.leftovers().stream()
-                .filter(left -> left.count() > allowed).findFirst()
-                .map(left -> new Violation("no-leaks", List.of(left.node()), left.what().replace(' ', '-'),
-                        left.count() + " " + left.what() + " are left, but only " + allowed + " are allowed"))
-                .orElse(null));
+        return eventually(NoLeaks.ID, () -> new NoLeaks(allowed));
     }
 
     /** Returns a liveness property that must become true within a time after faults have stopped. */

@@ -30,6 +30,8 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 public final class BranchProbes implements Opcodes {
 
+    /** A longer method needs its remaining space for the rewriting that the simulation depends on. */
+    private static final int MAX_INSTRUCTIONS = 10_000;
     private static final String SELF = Type.getInternalName(BranchProbes.class);
     private static final String FLAGS = "(Ljava/lang/Class;I)[Z";
     private static final ClassValue<boolean[][]> OF_CLASS = new ClassValue<>() {
@@ -86,6 +88,9 @@ public final class BranchProbes implements Opcodes {
             ClassNode type = new ClassNode();
             InstrSupport.classReaderFor(probed.toByteArray()).accept(type, 0);
             type.methods.forEach(method -> link(method, lookup(type.name, version, lookups.count)));
+            if (type.methods.stream().anyMatch(method -> method.instructions.size() > MAX_INSTRUCTIONS)) {
+                return original;
+            }
             ClassWriter writer = new ClassWriter(0);
             type.accept(writer);
             return writer.toByteArray();

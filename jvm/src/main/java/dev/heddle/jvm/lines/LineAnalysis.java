@@ -23,6 +23,7 @@ import org.jacoco.core.analysis.Analyzer;
 import org.jacoco.core.analysis.CoverageBuilder;
 import org.jacoco.core.analysis.IClassCoverage;
 import org.jacoco.core.analysis.ICounter;
+import org.jacoco.core.analysis.ILine;
 import org.jacoco.core.analysis.ISourceNode;
 import org.jacoco.core.data.ExecutionData;
 import org.jacoco.core.data.ExecutionDataStore;
@@ -48,6 +49,8 @@ public final class LineAnalysis {
     private static final Pattern HANDLER_RESULT =
             Pattern.compile("\\(.+\\)L.*/(Behavior|\\w*Effect|Route|FSM\\$State);");
 
+    private static final int LARGE_BYTES = 10_000;
+
     private final ExecutionDataStore data = new ExecutionDataStore();
     private final SortedMap<String, byte[]> classes = new TreeMap<>();
 
@@ -58,6 +61,10 @@ public final class LineAnalysis {
      * @param flags null if the class has not run
      */
     public void add(String name, byte[] original, boolean[] flags) {
+        if (flags == null && original.length > LARGE_BYTES && BranchProbes.addTo(original) == original) {
+            // The class has no probes, so nothing is known about its lines.
+            return;
+        }
         classes.put(name, original);
         if (flags != null) {
             data.put(new ExecutionData(CRC64.classId(original), name, flags));
@@ -117,19 +124,23 @@ public final class LineAnalysis {
         Set<String> registered = registeredHandlers(type);
         return type.methods.stream().flatMap(code -> coverage.getMethods().stream()
                 .filter(method -> method.getName().equals(code.name) && method.getDesc().equals(code.desc))
-                .flatMap(method -> unreached(type, code, lines(method), registered.contains(code.name)).stream()));
+                .flatMap(method -> unreached(type, code, method, registered.contains(code.name)).stream()));
     }
 
     /** Returns the runs of lines in a method that never ran. */
     private static List<Block> unreached(
-            ClassNode type, MethodNode method, SortedMap<Integer, Reach> lines, boolean registered) {
+            ClassNode type, MethodNode method, ISourceNode coverage, boolean registered) {
+        SortedMap<Integer, Reach> lines = lines(coverage);
         boolean handles = registered || HANDLER_NAME.matcher(method.name).matches()
                 || HANDLER_RESULT.matcher(method.desc).matches();
         boolean entered = lines.values().stream().anyMatch(reach -> reach != Reach.NONE);
         Set<Integer> catches = method.tryCatchBlocks.stream().filter(block -> block.type != null && entered)
                 .map(block -> lineOf(block.handler.getNext())).collect(Collectors.toSet());
         Set<Integer> cases = Stream.of(method.instructions.toArray())
-                .filter(instruction -> instruction.getOpcode() == Opcodes.INSTANCEOF).map(LineAnalysis::lineOf)
+                .filter(instruction -> instruction.getOpcode() == Opcodes.INSTANCEOF
+                        || instruction instanceof MethodInsnNode call && call.name.equals("equals")
+                                && method.name.equals("applyOrElse"))
+                .map(LineAnalysis::lineOf)
                 .collect(Collectors.toSet());
         List<Block> blocks = new ArrayList<>();
         int previous = 0;
@@ -142,9 +153,18 @@ public final class LineAnalysis {
                         : handles && (!entered || cases.contains(previous)) ? Role.HANDLER : Role.OTHER;
                 blocks.add(new Block(role, words(type, method), line, line));
             }
+            if (method.name.equals("applyOrElse") && cases.contains(line) && neverMatched(coverage.getLine(line))) {
+                blocks.add(new Block(Role.HANDLER, words(type, method), line, line));
+            }
             previous = line;
         }
         return blocks;
+    }
+
+    /** Returns true for a line with a whole case of Scala, of which only the test has run. */
+    private static boolean neverMatched(ILine line) {
+        return line.getBranchCounter().getCoveredCount() == 1
+                && line.getInstructionCounter().getMissedCount() > line.getInstructionCounter().getCoveredCount();
     }
 
     /** Returns the names of the lambdas and methods that a class passes to a builder, as in {@code match(…)}. */

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.race;
 
 import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.rewriting.Handlers;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -118,7 +119,7 @@ public sealed interface Access {
 
         @Override
         public String action() {
-            return method.equals("<init>") ? "copies it" : "calls "
+            return method.equals(Handlers.READS_ALL) ? "reads all of it" : "calls "
                     + method.replace("$plus", "+").replace("$minus", "-").replace("$eq", "=").replace("$colon", ":");
         }
     }

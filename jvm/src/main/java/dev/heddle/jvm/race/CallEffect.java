@@ -20,18 +20,18 @@ public enum CallEffect {
     UPDATES,
     CHANGES;
 
-    private static final Set<String> INERT = names("getClass wait notify notifyAll keySet values entrySet stream"
-            + " parallelStream spliterator comparator descendingMap descendingKeySet navigableKeySet reversed view keys"
+    private static final Set<String> INERT = names("getClass wait notify notifyAll keySet values entrySet"
+            + " spliterator comparator descendingMap descendingKeySet navigableKeySet reversed view keys"
             + " headMap tailMap subMap equals asJava toPattern getTimeZone getAlgorithm getDigestLength pattern");
     private static final Set<String> ADDING = names("add addAll addFirst addLast addOne offer offerFirst offerLast push"
             + " put putAll putIfAbsent compute computeIfAbsent merge getOrElseUpdate update updateWith append appendAll"
             + " prepend insert enqueue $plus$eq $plus$plus$eq $plus$eq$colon");
     private static final Set<String> REMOVING = names("remove removeFirst removeLast removeHead poll pollFirst pollLast"
             + " pollFirstEntry pollLastEntry pop dequeue clear sort delete deleteCharAt setLength subtractOne"
-            + " $minus$eq");
-    /** The methods of formats, matchers, digests and calendars that keep their work in the object. */
+            + " $minus$eq $minus$minus$eq removeIf removeAll retainAll filterInPlace dequeueAll dropInPlace shuffle");
+    /** The methods of formats, matchers, digests, calendars and bit sets that keep their work in the object. */
     private static final Set<String> WORKING = names("format parse parseObject applyPattern setTimeZone reset find"
-            + " matches digest update setTime setTimeInMillis add");
+            + " matches digest update setTime setTimeInMillis add set flip");
     /** The methods of maps and sets whose first argument is a key, and those that replace the value of that key. */
     private static final Set<String> REPLACING = names("put compute merge update updateWith");
     private static final Set<String> KEYED = names("add addOne putIfAbsent computeIfAbsent getOrElseUpdate remove"
@@ -57,6 +57,8 @@ public enum CallEffect {
         } else if (call.receiver() instanceof LinkedHashMap<?, ?> map && method.equals("get") && map.size() > 1) {
             boolean reorders = Memory.UNSAFE.getBoolean(map, Memory.offset(LinkedHashMap.class, "accessOrder"));
             return reorders && map.containsKey(call.key()) ? CHANGES : READS;
+        } else if (call.receiver() instanceof Map<?, ?> map && method.matches("computeIfPresent|replace")) {
+            return map.containsKey(call.key()) ? UPDATES : READS;
         } else if (!ADDING.contains(method) && !REMOVING.contains(method) || isUnmodifiable(call.receiver())) {
             return READS;
         }
@@ -72,7 +74,8 @@ public enum CallEffect {
             throws ReflectiveOperationException {
         Boolean present = KEYED.contains(method) ? contains(receiver, method, argument) : null;
         if (present == null) {
-            boolean idle = REMOVING.contains(method) ? isEmpty(receiver) : method.endsWith("All") && isEmpty(argument);
+            boolean idle = REMOVING.contains(method) ? isEmpty(receiver)
+                    : method.endsWith("All") && addsNothing(receiver, argument);
             // Scala's update replaces an element of a sequence, which threads may do for different indexes.
             return idle || method.equals("update") ? READS : CHANGES;
         } else if (REMOVING.contains(method)) {
@@ -97,6 +100,11 @@ public enum CallEffect {
         boolean isPair = type.endsWith("Map") && (method.equals("addOne") || method.equals("$plus$eq"));
         Object key = isPair ? argument.getClass().getMethod("_1").invoke(argument) : argument;
         return (Boolean) receiver.getClass().getMethod("contains", Object.class).invoke(receiver, key);
+    }
+
+    private static boolean addsNothing(Object receiver, Object added) throws ReflectiveOperationException {
+        return isEmpty(added) || receiver instanceof Set<?> set && set.containsAll((Collection<?>) added)
+                || receiver instanceof Map<?, ?> map && map.keySet().containsAll(((Map<?, ?>) added).keySet());
     }
 
     private static boolean isEmpty(Object object) throws ReflectiveOperationException {

@@ -22,10 +22,11 @@ public final class UnsafeObjects {
             + "|scala\\.collection\\.mutable\\.(ArrayBuffer|ListBuffer|ArrayDeque|Queue|Stack|PriorityQueue"
             + "|StringBuilder|(Hash|LinkedHash|Tree)(Map|Set)|AnyRefMap|ListMap)");
     private static final Pattern TOOL = Pattern.compile("java\\.(text\\.(SimpleDate|Decimal)Format"
-            + "|util\\.(GregorianCalendar|regex\\.Matcher)|security\\.MessageDigest\\$Delegate.*)");
-    /** The classes that pass calls on to another object without a lock, and the fields that hold that object. */
+            + "|util\\.(BitSet|GregorianCalendar|regex\\.Matcher)|security\\.MessageDigest\\$Delegate.*)");
+    /** The classes that pass calls on to another object, and the fields that hold that object. */
     private static final Pattern VIEW = Pattern.compile("java\\.util\\.((Linked)?HashSet|TreeSet"
-            + "|Collections\\$(Unmodifiable.*|SetFromMap))|(" + CONTAINER.pattern() + ")\\$(?!.*Entry$).+"
+            + "|Collections\\$(Unmodifiable.*|Synchronized.*|SetFromMap))|(" + CONTAINER.pattern()
+            + ")\\$(?!.*Entry$).+"
             + "|scala\\.collection\\.mutable\\.(ArrayBufferView|CheckedIndexedSeqView\\$CheckedIterator)");
     private static final Pattern BACKING = Pattern.compile("this\\$0|\\$outer|map|m|c|i|root|underlying|(.*\\$)?self");
     /** Stand for the offset of that field in a class that is no view. */
@@ -56,6 +57,22 @@ public final class UnsafeObjects {
         }
         return offset == UNSAFE_ITSELF ? receiver
                 : offset == OTHER ? null : behind(Memory.UNSAFE.getReference(receiver, offset));
+    }
+
+    /** Returns the lock that a synchronized wrapper takes for an access, or null. It takes none for iterating. */
+    public Object lockOf(Access access) {
+        if (!(access instanceof Access.OfCall call) || call.method().matches("iterator|listIterator|\\w*[sS]tream")) {
+            return null;
+        }
+        for (Object view = call.receiver(); view != call.target() && behind(view) == call.target();
+                view = Memory.UNSAFE.getReference(view, offsets.get(view.getClass().getName()))) {
+            for (Class<?> type = view.getClass(); type != null; type = type.getSuperclass()) {
+                if (type.getName().matches("java\\.util\\.Collections\\$Synchronized(Collection|Map)")) {
+                    return Memory.UNSAFE.getReference(view, Memory.offset(type, "mutex"));
+                }
+            }
+        }
+        return null;
     }
 
     private static long offsetOfBacking(Class<?> type) {

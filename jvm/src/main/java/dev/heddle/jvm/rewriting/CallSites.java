@@ -82,7 +82,8 @@ final class CallSites implements Opcodes {
 
     /** Returns true if a call of this method is intercepted. */
     boolean intercepts(Handle method) {
-        List<Type> values = Code.values(method.getOwner(), method.getDesc(), method.getTag() == H_INVOKESTATIC);
+        List<Type> values = Code.values(method.getOwner(), method.getDesc(),
+                method.getTag() == H_INVOKESTATIC || method.getTag() == H_NEWINVOKESPECIAL);
         return find(Interception.Kind.CALL, method.getOwner(), method.getName(), values) != null
                 || find(Interception.Kind.BEFORE_CALL, method.getOwner(), method.getName(), values) != null;
     }

@@ -15,6 +15,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
@@ -31,8 +32,11 @@ final class PreemptionPoints implements Opcodes {
     private static final Pattern MUTABLE = Pattern.compile("java/util/\\w*(Map|Set|List|Queue|Deque|Collection|Iterator"
             + "|Calendar)|java/lang/(Iterable|StringBuilder|Appendable)|java/text/\\w*Format|java/util/regex/Matcher"
             + "|java/security/MessageDigest|scala/collection/(mutable/.*|Iterator|Iterable\\w*|(Map|Set|Seq)(Ops)?)");
-    /** The descriptors of the constructors and factories that copy a collection. */
-    private static final Pattern COPYING = Pattern.compile("\\(Ljava/util/(Collection|Map);\\).*");
+    /** The methods of the JDK that go through a collection which is their argument. */
+    private static final Pattern TRAVERSING = Pattern.compile("java/util/\\w+\\.(<init>|copyOf|\\w+All)"
+            + "|java/util/Collections\\.(sort|shuffle|max|min)|java/lang/String\\.(join|valueOf)");
+    private static final Pattern COLLECTION =
+            Pattern.compile("Ljava/(util/\\w*(Collection|List|Set|Map|Queue|Deque)|lang/Iterable);");
     /** The classes that hold a local {@code var} which a Scala function has captured. */
     private static final Pattern CAPTURED_VARIABLE = Pattern.compile("scala/runtime/\\w+Ref");
     private static final String BUILDER = "java/lang/StringBuilder";
@@ -98,6 +102,7 @@ final class PreemptionPoints implements Opcodes {
     private void follow(AbstractInsnNode instruction) {
         if (instruction instanceof LineNumberNode line) {
             place = file + ":" + line.line;
+            concatenations = 0;
             usesPrivateArray = false;
             updatesElement = false;
         }
@@ -127,7 +132,7 @@ final class PreemptionPoints implements Opcodes {
         boolean concatenates =
                 call.owner.equals(BUILDER) && !Set.of(ASTORE, PUTFIELD, PUTSTATIC, ARETURN).contains(next);
         concatenations += concatenates ? 1 : 0;
-        return allocations.pop() && !concatenates && MUTABLE.matcher(call.owner).matches();
+        return allocations.pop() && !concatenates && isMutable(call.owner);
     }
 
     /** In loops, marks arrays only on lines such as {@code counts[i]++}, so that computations keep their speed. */
@@ -135,7 +140,13 @@ final class PreemptionPoints implements Opcodes {
         if (instruction instanceof FieldInsnNode field) {
             return beforeField(field);
         } else if (instruction instanceof MethodInsnNode call) {
-            return beforeCall(call);
+            InsnList code = TRAVERSING.matcher(call.owner + "." + call.name).matches()
+                    ? beforeTraversal(call.name, call.desc)
+                    : Code.of();
+            code.add(beforeCall(call));
+            return code;
+        } else if (instruction instanceof InvokeDynamicInsnNode site && site.name.startsWith("makeConcat")) {
+            return beforeTraversal(site.name, site.desc);
         } else if (instruction.getOpcode() == MONITORENTER) {
             return call(Handlers.Fixed.OPERATION, flag(true));
         }
@@ -174,10 +185,7 @@ final class PreemptionPoints implements Opcodes {
     }
 
     private InsnList beforeCall(MethodInsnNode call) {
-        boolean mutable = MUTABLE.matcher(call.owner).matches() && !call.owner.endsWith("$");
-        if (mutable && call.name.matches("<init>|copyOf") && COPYING.matcher(call.desc).matches()) {
-            return use(call, List.of(OBJECT));
-        } else if (call.owner.startsWith("[") || call.name.equals("<init>")
+        if (call.owner.startsWith("[") || call.name.equals("<init>")
                 || call.owner.equals(BUILDER) && concatenations > 0) {
             return Code.of();
         } else if (isConcurrent(call.owner)) {
@@ -189,14 +197,33 @@ final class PreemptionPoints implements Opcodes {
             boolean command = call.desc.endsWith(")V");
             return command || !call.desc.startsWith("()") ? call(Handlers.Fixed.OPERATION, flag(command)) : Code.of();
         }
-        return Code.isVirtual(call) && (scope == Scope.LIBRARY || mutable)
-                ? use(call, Code.values(call.owner, call.desc, false))
+        return Code.isVirtual(call) && (scope == Scope.LIBRARY || isMutable(call.owner))
+                ? use(call.owner, call.name, Code.values(call.owner, call.desc, false))
                 : Code.of();
     }
 
+    /** Marks the first argument that may be a collection. */
+    private InsnList beforeTraversal(String name, String descriptor) {
+        List<Type> arguments = List.of(Type.getArgumentTypes(descriptor));
+        for (int i = 0; i < arguments.size(); i++) {
+            Type type = arguments.get(i);
+            if (COLLECTION.matcher(type.getDescriptor()).matches() || name.equals("valueOf") && type.equals(OBJECT)) {
+                return use(type.getInternalName(), name.matches("sort|shuffle") ? name : Handlers.READS_ALL,
+                        arguments.subList(i, arguments.size()));
+            }
+        }
+        return Code.of();
+    }
+
+    /** Returns true for the {@link #MUTABLE} types, and for the application's subclasses of them. */
+    private boolean isMutable(String name) {
+        ClassNode own = classes.scope(name) == Scope.APPLICATION ? classes.outline(name) : null;
+        return own != null ? isMutable(own.superName) : MUTABLE.matcher(name).matches() && !name.endsWith("$");
+    }
+
     /** @param values the types on the stack, beginning with the object that is used */
-    private InsnList use(MethodInsnNode call, List<Type> values) {
-        InsnList use = call(Handlers.Fixed.USE, new LdcInsnNode(call.owner), new LdcInsnNode(call.name));
+    private InsnList use(String owner, String name, List<Type> values) {
+        InsnList use = call(Handlers.Fixed.USE, new LdcInsnNode(owner), new LdcInsnNode(name));
         boolean hasKey = values.size() > 1 && values.get(1).getSort() == Type.OBJECT;
         if (!hasKey) {
             use.insert(new InsnNode(ACONST_NULL));

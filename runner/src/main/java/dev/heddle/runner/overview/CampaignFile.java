@@ -27,12 +27,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The page about a whole search: one find of each kind, and what the search has covered. */
@@ -82,7 +82,7 @@ public record CampaignFile(FuzzResult result) {
                 : new Section.Table("Faults", List.of("fault", "executions in which it acted"),
                         counts(Remark.Topic.FAULT, faults)));
         if (!sources.isEmpty() && tally.executions() > 0) {
-            sections.add(growth(tally.executions()));
+            sections.add(growth());
         }
         sections.addAll(tally.coverage() == null ? List.of() : CoverageReport.of(result).sections());
         sources.forEach(file -> sections.add(new SourceListing(file)));
@@ -95,15 +95,17 @@ public record CampaignFile(FuzzResult result) {
                 Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
     }
 
-    private Section growth(long executions) {
-        SortedMap<Long, Integer> growth = new TreeMap<>(result.code().growth());
-        long last = growth.lastKey();
-        growth.put(executions, growth.get(last));
+    private Section growth() {
+        SortedMap<Long, Integer> growth = result.code().growth();
+        long executions = growth.lastKey();
+        long last = Collections.max(growth.entrySet(), Map.Entry.comparingByValue()).getKey();
         String title = 2 * last > executions
                 ? "Late executions may still have reached new code: search for longer"
                 : "No new code was reached after execution " + Quantity.of(last) + " of " + Quantity.of(executions);
-        return new GrowthChart(title, executions, List.of(new GrowthChart.Curve("branches", growth.entrySet().stream()
-                .map(point -> new GrowthChart.Point(point.getKey(), point.getValue())).toList())));
+        return new GrowthChart(title, executions,
+                List.of(new GrowthChart.Curve("share of all branches that this search reached",
+                        growth.entrySet().stream()
+                                .map(point -> new GrowthChart.Point(point.getKey(), point.getValue())).toList())));
     }
 
     private List<Figure> figures() {
@@ -111,7 +113,7 @@ public record CampaignFile(FuzzResult result) {
         double seconds = campaign.nanos() / 1e9;
         return List.of(
                 new Figure(Quantity.of(campaign.executions()), "executions"),
-                new Figure(String.format(Locale.ROOT, "%.1f s", seconds), "time"),
+                new Figure(String.format(Locale.ROOT, "%.1f s", seconds), "of searching"),
                 new Figure(rate(campaign.executions(), seconds), "executions/s"));
     }
 

@@ -13,6 +13,7 @@ import akka.cluster.Cluster;
 import akka.remote.artery.QuarantinedEvent;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
 import dev.heddle.api.StandIn;
 import dev.heddle.api.akka.Actors;
 import java.io.IOException;
@@ -83,6 +84,7 @@ public final class SilentMistakes {
         PerRequest(boolean expires) {
             if (expires) {
                 getContext().setReceiveTimeout(Duration.ofSeconds(20));
+                getContext().actorOf(Props.empty());
             }
         }
 
@@ -141,6 +143,43 @@ public final class SilentMistakes {
     static Scenario standIn() {
         StandIn<Archive> archive = Scenario.standIn(Archive.class, () -> new ArrayList<>()::add);
         return desk(desk -> desk.inFuture(() -> archive.client().keep(1))).uses(archive);
+    }
+
+    /** The same service with futures. */
+    public interface SlowArchive {
+        CompletableFuture<Boolean> keep(Object item);
+    }
+
+    private static final class Shelf implements SlowArchive {
+
+        private final List<Object> items = new ArrayList<>();
+
+        @Override
+        public CompletableFuture<Boolean> keep(Object item) {
+            return CompletableFuture.supplyAsync(() -> items.add(item));
+        }
+    }
+
+    static Scenario slowStandIn(Setup setup) {
+        boolean racy = setup.bug("callback", "a callback changes the actor");
+        StandIn<SlowArchive> archive = Scenario.standIn(SlowArchive.class, Shelf::new);
+        return desk(desk -> archive.client().keep(1).thenApply(kept -> racy ? desk.count++ : 0)).uses(archive);
+    }
+
+    static Scenario restless() {
+        return Scenario.of(node("desk", n -> new Desk(desk -> desk.getContext().setReceiveTimeout(MINUTE))))
+                .clientsSend(rng -> "go");
+    }
+
+    static Scenario probedChildren() {
+        return Scenario.of(node("desk", n -> new Desk(desk -> desk.spawn(true)))).clientsSend(rng -> "go")
+                .check(Property.answersAgain(MINUTE, rng -> "go"), Property.noLeaks(MINUTE, 0));
+    }
+
+    static Scenario lateLeak() {
+        return desk(desk -> desk.getContext().getSystem().scheduler().scheduleOnce(Duration.ofSeconds(50),
+                () -> new Thread(LockSupport::park).start(), desk.getContext().getDispatcher()))
+                .check(Property.noLeaks(MINUTE, 23));
     }
 
     static Scenario threadLocal() {
@@ -203,7 +242,7 @@ public final class SilentMistakes {
         return desk(desk -> {}).always("childless", states -> states.all(PerRequest.class).isEmpty());
     }
 
-    /** Fails if a command arrives just after an idle timeout. A heartbeat hides that timeout among other events. */
+    /** Fails if a command arrives just after an idle timeout. The cluster hides that timeout among other events. */
     static Scenario idleWindow() {
         return Actors
                 .cluster(1, system -> system.classicSystem().actorOf(Props.create(Desk.class, () -> new Desk(desk -> {

@@ -64,6 +64,8 @@ class SilentMistakesTest {
     @Test
     void aStandInHasNoRaces() {
         passes("standIn");
+        passes("slowStandIn");
+        expect(fuzz("slowStandIn", ExitCode.VIOLATION, " --bug callback"), "Desk.count");
     }
 
     @Test
@@ -88,7 +90,8 @@ class SilentMistakesTest {
 
     @Test
     void thingsThatExpireOrAreBoundedAreNoLeak() {
-        for (String scenario : List.of("expiringChildren", "checkedExpiringChildren", "boundedChildren")) {
+        for (String scenario : List.of("expiringChildren", "checkedExpiringChildren", "probedChildren",
+                "boundedChildren")) {
             String output = passes(scenario);
             assertFalse(output.contains("leak"), output);
         }
@@ -96,7 +99,13 @@ class SilentMistakesTest {
 
     @Test
     void aPropertyTurnsALeakIntoAViolation() {
+        finds("lateLeak", "24 threads");
         finds("forbiddenLeak", "no-leaks violated by desk", "PerRequest actors created at _");
+    }
+
+    @Test
+    void aSystemThatNeverRestsIsNotCheckedForLeaks() {
+        expect(passes("restless"), "not covered: leaks");
     }
 
     @Test
@@ -117,7 +126,8 @@ class SilentMistakesTest {
     @Test
     void aPassSaysWhatItHasNotCovered() throws IOException {
         Map<?, ?> result = (Map<?, ?>) CliRun.json(fuzz("noSubject", ExitCode.OK, " --json"));
-        assertEquals(List.of("childless never saw an actor of the class PerRequest"), result.get("notCovered"));
+        assertEquals(List.of("childless never saw an actor of the class SilentMistakes.PerRequest"),
+                result.get("notCovered"));
         Path page = Path.of((String) result.get("campaign"));
         expect(Files.readString(page), "handler <b>SilentMistakes.Desk.fallAsleep(ReceiveTimeout)</b>",
                 "idleAtNanos = System.nanoTime();", "childless</th><td>60</td>");

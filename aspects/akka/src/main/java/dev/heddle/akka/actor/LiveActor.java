@@ -8,7 +8,26 @@ import dev.heddle.jvm.SimulatedProcess;
 import java.util.Optional;
 
 /** An actor as something that can leak. */
-record LiveActor(InternalActorRef ref, Census census) implements Census.Item {
+public record LiveActor(InternalActorRef ref, Census census) implements Census.Item {
+
+    private static final int DEPTH_OF_TOP_LEVEL = 2;
+
+    /** Returns an item for something that is expected to end with the running actor, such as its timer. */
+    public static Census.Item belonging(Census.Item item, Census census) {
+        ActorIdentity owner = Activity.current().actor();
+        return new Census.Item() {
+            @Override
+            public boolean exists() {
+                return item.exists();
+            }
+
+            @Override
+            public boolean expires() {
+                return owner != null && !owner.cell().isTerminated()
+                        && new LiveActor(owner.cell().self(), census).expires();
+            }
+        };
+    }
 
     /** Records an actor that the running code has created. */
     static void track(InternalActorRef ref, Props props, SimulatedProcess process) {
@@ -24,9 +43,19 @@ record LiveActor(InternalActorRef ref, Census census) implements Census.Item {
         return !ref.isTerminated();
     }
 
+    /** Returns true if the actor ends with an entity, or if it or a parent below the top level has a timeout. */
     @Override
     public boolean expires() {
-        return identity().filter(actor -> census.hasTimeout(actor.endpoint())).isPresent();
+        String path = ref.path().toStringWithoutAddress();
+        boolean hasInnerParent = ref.path().elements().size() > DEPTH_OF_TOP_LEVEL + 1;
+        return path.startsWith("/system/sharding/")
+                || identity().filter(actor -> census.hasTimeout(actor.endpoint()) || isBusy(actor)).isPresent()
+                || hasInnerParent && new LiveActor(ref.getParent(), census).expires();
+    }
+
+    /** Returns true if the execution has ended just before a turn of the actor, which may stop it. */
+    private static boolean isBusy(ActorIdentity actor) {
+        return actor.cell().isTerminating() || actor.cell().mailbox().isScheduled() && !actor.isInHandler();
     }
 
     /** Counts the mailbox and the stash of a classic actor. The stash of a typed actor is always bounded. */

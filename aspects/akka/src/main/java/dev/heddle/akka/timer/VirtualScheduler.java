@@ -6,6 +6,7 @@ import akka.actor.Scheduler;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.LiveActor;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.world.Census;
@@ -70,7 +71,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), null);
         port.arm(timer);
         if (delayNanos >= Census.SOON_NANOS) {
-            plan.process().track("timers", timer::armed);
+            plan.process().track("timers", LiveActor.belonging(timer::armed, host.jvm().census()));
         }
         return timer;
     }
@@ -90,7 +91,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         PeriodicTimer timer = new PeriodicTimer(plan, firings -> firings == 0 ? first
                 : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(periodNanos));
         timer.arm(SimulatedThread.currentOwner(), 0);
-        plan.process().track("periodic timers", timer::isRunning);
+        plan.process().track("periodic timers", LiveActor.belonging(timer::isRunning, host.jvm().census()));
         return timer;
     }
 

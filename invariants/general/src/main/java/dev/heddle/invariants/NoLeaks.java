@@ -1,0 +1,25 @@
+package dev.heddle.invariants;
+
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Violation;
+import java.util.List;
+
+/** No leaks: when the fair end is over, no node has more than the allowed number of things from one origin. */
+record NoLeaks(int allowed) implements FairEndMonitor {
+
+    static final String ID = "no-leaks";
+
+    /** Waits for the whole time, because the handler of a pending timeout may still leak something. */
+    @Override
+    public boolean awaits(Cluster cluster) {
+        return true;
+    }
+
+    @Override
+    public Violation unmet(Cluster cluster) {
+        return cluster.leftovers().stream().filter(left -> left.count() > allowed).findFirst()
+                .map(left -> new Violation(ID, List.of(left.node()), left.what().replace(' ', '-'),
+                        left.count() + " " + left.what() + " are left; the limit is " + allowed))
+                .orElse(null);
+    }
+}
