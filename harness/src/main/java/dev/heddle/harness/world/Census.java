@@ -122,12 +122,17 @@ public final class Census {
             int backlog = entry.item.backlog();
             if (backlog > 0) {
                 leftovers.add(new Leftover(entry.node.name(), "messages that wait for " + entry.label.words(), backlog,
-                        entry.item.expires() ? 0 : backlog));
+                        mayEnd(entry) ? 0 : backlog));
             }
         }
         groups.forEach((key, group) -> leftovers.add(new Leftover(key.get(0), key.get(1), batches(group.stream()),
-                batches(group.stream().filter(entry -> !entry.item.expires())))));
+                batches(group.stream().filter(entry -> !mayEnd(entry))))));
         return leftovers;
+    }
+
+    /** An execution can end while a node still has work, which may release anything there. */
+    private boolean mayEnd(Entry entry) {
+        return entry.item.expires() || world.ready().stream().anyMatch(work -> work.receiver().node() == entry.node);
     }
 
     private static int batches(Stream<Entry> entries) {

@@ -49,13 +49,8 @@ public record LiveActor(InternalActorRef ref, Census census) implements Census.I
         String path = ref.path().toStringWithoutAddress();
         boolean hasInnerParent = ref.path().elements().size() > DEPTH_OF_TOP_LEVEL + 1;
         return path.startsWith("/system/sharding/")
-                || identity().filter(actor -> census.hasTimeout(actor.endpoint()) || isBusy(actor)).isPresent()
+                || identity().filter(actor -> census.hasTimeout(actor.endpoint())).isPresent()
                 || hasInnerParent && new LiveActor(ref.getParent(), census).expires();
-    }
-
-    /** Returns true if the execution has ended just before a turn of the actor, which may stop it. */
-    private static boolean isBusy(ActorIdentity actor) {
-        return actor.cell().isTerminating() || actor.cell().mailbox().isScheduled() && !actor.isInHandler();
     }
 
     /** Counts the mailbox and the stash of a classic actor. The stash of a typed actor is always bounded. */
