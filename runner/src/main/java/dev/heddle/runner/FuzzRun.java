@@ -65,7 +65,8 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         context.listener().debug("a campaign with strategy " + options.strategy().id() + ", "
                 + Quantity.of(options.jobs(), "worker") + " and " + options.header());
         CampaignResult own = search(campaign, observer);
-        ReachedCode reached = observer.reached();
+        // Analyzing the lines takes a second, and says little about a search that its first find has cut short.
+        ReachedCode reached = own.finds().isEmpty() || options.keepGoing() ? observer.reached() : ReachedCode.NONE;
         Tally total =
                 context.control().stopRequested() ? own.tally() : plan.distribution().total(own.tally());
         context.listener().debug("the campaign ended: " + own.ending() + ", "

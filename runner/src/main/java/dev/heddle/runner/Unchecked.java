@@ -60,10 +60,13 @@ public record Unchecked(List<String> clauses, boolean everything) {
             clauses.add("answers, because none of " + Quantity.of(tally.commands(), "command") + " was answered");
         }
         List<String> situations = selected.stream().filter(Invariant::isSituation).map(Invariant::id).toList();
-        unjudged.forEach((id, needs) -> clauses.add(situations.contains(id)
-                ? "the situation " + id + " never occurred"
-                : id + " was never checked, because it needs " + needs));
-
+        unjudged.forEach((id, needs) -> {
+            if (situations.contains(id)) {
+                clauses.add("the situation " + id + " never occurred");
+            } else if (!needs.isEmpty()) {
+                clauses.add(id + " was never checked, because it needs " + needs);
+            }
+        });
         Predicate<Invariant> neverChecked = invariant -> unjudged.containsKey(invariant.id());
         return new Unchecked(clauses,
                 own.isEmpty() ? idle || selected.stream().allMatch(neverChecked) : own.stream().allMatch(neverChecked));

@@ -35,6 +35,7 @@ public interface Invariant {
 
     /**
      * Returns the precondition for checking this invariant, as a noun phrase. Reports show it if no execution met it.
+     * It is empty if many applications never meet it, so that a warning would be noise.
      */
     default String needs() {
         return "a node that shows its state, or a client's command";

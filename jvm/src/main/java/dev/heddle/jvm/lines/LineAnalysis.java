@@ -145,15 +145,17 @@ public final class LineAnalysis {
         List<Block> blocks = new ArrayList<>();
         int previous = 0;
         for (int line : lines.keySet()) {
-            if (lines.get(line) == Reach.NONE && lines.get(previous) == Reach.NONE && !catches.contains(line)) {
+            boolean isCase = method.name.equals("applyOrElse") && cases.contains(line);
+            boolean begins = catches.contains(line) || isCase && entered;
+            if (lines.get(line) == Reach.NONE && lines.get(previous) == Reach.NONE && !begins) {
                 Block open = blocks.remove(blocks.size() - 1);
                 blocks.add(new Block(open.role(), open.method(), open.firstLine(), line));
             } else if (lines.get(line) == Reach.NONE) {
                 Role role = catches.contains(line) ? Role.CATCH
-                        : handles && (!entered || cases.contains(previous)) ? Role.HANDLER : Role.OTHER;
+                        : handles && (!entered || isCase || cases.contains(previous)) ? Role.HANDLER : Role.OTHER;
                 blocks.add(new Block(role, words(type, method), line, line));
             }
-            if (method.name.equals("applyOrElse") && cases.contains(line) && neverMatched(coverage.getLine(line))) {
+            if (isCase && neverMatched(coverage.getLine(line))) {
                 blocks.add(new Block(Role.HANDLER, words(type, method), line, line));
             }
             previous = line;

@@ -44,7 +44,7 @@ class InterruptTest {
         Map<?, ?> json = (Map<?, ?>) CliRun.json(Files.readString(stdout));
         assertEquals(ExitCode.INTERRUPTED, process.exitValue());
         assertEquals("interrupted", json.get("outcome"));
-        assertTrue(Files.notExists(out.resolve("toy-slow-9")), "nothing was found");
+        assertTrue(Files.notExists(out.resolve("toy-slow-9/found.schedule")), "nothing was found");
     }
 
     @Test

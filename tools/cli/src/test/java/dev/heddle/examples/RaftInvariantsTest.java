@@ -78,7 +78,7 @@ class RaftInvariantsTest {
         assertEquals(
                 List.of("election-safety", "leader-append-only", "log-matching", "leader-completeness",
                         "state-machine-safety", "durability", "linearizability", "convergence", "no-progress",
-                        "no-changed-message", "no-uncaught-exception", "no-deadlock", "commit-index"),
+                        "no-changed-message", "no-uncaught-exception", "no-deadlock", "no-data-race", "commit-index"),
                 Stream.concat(raft.invariants().stream(), raft.optionalInvariants().stream())
                         .map(Invariant::id).toList());
     }

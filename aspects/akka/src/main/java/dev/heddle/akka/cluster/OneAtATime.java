@@ -24,13 +24,32 @@ public record OneAtATime(String id, String prefix) implements Invariant {
     }
 
     @Override
+    public String needs() {
+        return "";
+    }
+
+    @Override
     public Monitor newMonitor() {
-        Map<Integer, List<String>> checked = new HashMap<>();
-        return (cluster, acted) -> {
-            ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
-            List<String> runs = view == null ? List.of() : view.runs();
-            // Only a node that has started an instance can have created a duplicate.
-            return runs.equals(checked.put(acted, runs)) || view == null ? null : duplicate(cluster, acted, view);
+        return new Monitor() {
+            private final Map<Integer, List<String>> checked = new HashMap<>();
+            private boolean seen;
+
+            @Override
+            public Violation afterStep(Cluster cluster, int acted) {
+                ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
+                List<String> runs = view == null ? List.of() : view.runs();
+                // Only a node that has started an instance can have created a duplicate.
+                if (runs.equals(checked.put(acted, runs)) || view == null) {
+                    return null;
+                }
+                seen |= runs.stream().anyMatch(name -> name.startsWith(prefix));
+                return duplicate(cluster, acted, view);
+            }
+
+            @Override
+            public boolean judged() {
+                return seen;
+            }
         };
     }
 
