@@ -95,7 +95,7 @@ public final class AtTimers implements Strategy {
                 && (external instanceof Command || !external.faultFree());
     }
 
-    /** Draws further interventions, without the pauses between them. A burst with a group, such as an outage, happens at one time. */
+    /** Draws further interventions without pauses. A burst with a group, such as an outage, happens at one time. */
     private void fillBurst(World world) {
         for (int draws = 0; end.atOnce() || draws < MAX_DRAWS && held.size() < releases.size(); draws++) {
             if (end.atOnce()) {
