@@ -101,6 +101,9 @@ final class HeddleRunner implements AutoCloseable {
         if (program.declaration().throwsOnPurpose()) {
             invariants.remove("no-uncaught-exception");
         }
+        if (program.declaration().racesOnPurpose()) {
+            invariants.remove("no-data-race");
+        }
         FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
                 target.faults(), target.preferences().weights());
         RunOptions run = RunOptions.of(header).withLimits(target.preferences().limits());

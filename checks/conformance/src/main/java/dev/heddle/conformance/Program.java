@@ -26,6 +26,9 @@ public @interface Program {
     /** Returns true if the program leaves an exception uncaught on purpose, for example to see an actor restart. */
     boolean throwsOnPurpose() default false;
 
+    /** Returns true if the program has a data race on purpose, to see its outcomes. */
+    boolean racesOnPurpose() default false;
+
     /** Returns true if the program terminates its actor system or uses its TCP, so that it cannot run in an actor. */
     boolean needsOwnSystem() default false;
 }

@@ -76,7 +76,7 @@ final class FutureCallbacks {
     }
 
     /** A callback that asks for the sender gets the right one only while the handler still runs. */
-    @Program({"right", "wrong"})
+    @Program(value = {"right", "wrong"}, racesOnPurpose = true)
     static Object senderInCallback(Host host) throws Exception {
         Events events = new Events();
         host.actor((context, message) -> {
