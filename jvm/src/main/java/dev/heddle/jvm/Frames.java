@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
@@ -96,5 +97,26 @@ final class Frames {
 
     private static boolean isLocking(Class<?> type) {
         return IS_LOCKING.get(type);
+    }
+
+    /** Returns the application's innermost line on the calling thread. */
+    static Note.Site site(Predicate<String> isApplication) {
+        return SimulatedJvm.outside(() -> {
+            StackTraceElement[] stack = new Throwable().getStackTrace();
+            return own(stack).filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName()))
+                    .findFirst().map(frame -> new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(),
+                            stack[List.of(stack).indexOf(frame) - 1].getMethodName()))
+                    .orElse(Note.Site.NONE);
+        });
+    }
+
+    /** Returns the line of the branch that is being noted, or an empty text if its method only handles a value. */
+    static String placeOfBranch() {
+        return WALKER.walk(frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).findFirst())
+                .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0
+                        && !frame.getMethodName().matches("<init>|hashCode|equals|toString|(get|is)[A-Z].*")
+                        && (frame.getDescriptor().endsWith("V") || !frame.getDescriptor().startsWith("()")
+                                || frame.getMethodName().contains("$")))
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
     }
 }

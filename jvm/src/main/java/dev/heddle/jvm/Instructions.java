@@ -1,6 +1,10 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.CallEffect;
@@ -132,6 +136,11 @@ public final class Instructions {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.process.onCatch != null) {
             thread.process.onCatch.accept(thrown);
+        }
+        if (thread != null && StepNotes.current() != null
+                && Frames.site(thread.process.jvm::isApplication).callee().equals("caught")) {
+            StepNotes.note(Note.Kind.ACTION, () -> "runs into " + SimulatedJvm.withoutEffect(
+                    () -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of)));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import dev.heddle.jvm.race.Access;
+import dev.heddle.jvm.race.AccessNotes;
 import dev.heddle.jvm.race.NearMisses;
 import dev.heddle.jvm.race.UnsafeObjects;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ final class SharedAccesses {
 
     final UnsafeObjects unsafe = new UnsafeObjects(SimulatedJvm::outside);
     final NearMisses nearMisses;
+    final AccessNotes notes;
 
     private final SimulatedJvm jvm;
     private final Preemptions preemptions;
@@ -34,6 +36,8 @@ final class SharedAccesses {
     private final Set<List<Object>> reported = new HashSet<>();
     private boolean concurrent;
     private boolean enabled;
+    /** True if this simulation counts among those that are {@link #watching}. */
+    private boolean counted;
     /** The thread of the last operation if that was on conflicting memory, or else null. */
     private SimulatedThread lastInConflict;
 
@@ -41,10 +45,14 @@ final class SharedAccesses {
         this.jvm = jvm;
         preemptions = jvm.world.preemptions();
         nearMisses = new NearMisses(preemptions.sharedVariables());
+        notes = new AccessNotes(jvm.port.log().notes(), jvm.world.history()::steps);
+        jvm.port.log().notes().onBranch(this::noteBranch);
     }
 
     void reset() {
         nearMisses.clear();
+        notes.clear();
+        jvm.port.log().notes().begin(false, "");
         reported.clear();
         lastInConflict = null;
         unsafe.forgetOrigins();
@@ -59,10 +67,11 @@ final class SharedAccesses {
 
     /** Switches the checks on if a preemption can happen or has not ended, and off otherwise. */
     void update() {
-        if (enabled != (concurrent && (preemptions.arePossible() || jvm.isPreempted()))) {
-            enabled = !enabled;
+        enabled = concurrent && (preemptions.arePossible() || jvm.isPreempted());
+        if (counted != (enabled || jvm.port.log().notes().areWanted())) {
+            counted = !counted;
             synchronized (SharedAccesses.class) {
-                watching += enabled ? 1 : -1;
+                watching += counted ? 1 : -1;
             }
         }
     }
@@ -75,6 +84,9 @@ final class SharedAccesses {
             }
             reach(thread, nearMisses.record(variable, access.target(), user(thread), writes, place), access, place);
         }
+        if (isNoted(thread)) {
+            SimulatedJvm.runOutside(() -> notes.access(access, variable, writes, place));
+        }
     }
 
     /** Called before an operation on a variable that cannot have a data race, such as a volatile field. */
@@ -82,6 +94,12 @@ final class SharedAccesses {
         if (isWatched(thread)) {
             Sharing sharing = nearMisses.record(variable, object, user(thread), writes, place);
             reach(thread, sharing == Sharing.NONE && isConcurrent(object) ? Sharing.SHARED : sharing, null, place);
+        }
+        if (isNoted(thread) && variable.contains(".")) {
+            Access field = new Access.OfField(object, variable, writes);
+            SimulatedJvm.runOutside(() -> notes.access(field, variable, writes, place));
+        } else if (isNoted(thread)) {
+            notes.operation(place);
         }
     }
 
@@ -104,6 +122,19 @@ final class SharedAccesses {
     void operation(SimulatedThread thread, boolean shared, String place) {
         if (isWatched(thread)) {
             reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, place);
+        }
+        if (isNoted(thread)) {
+            notes.operation(place);
+        }
+    }
+
+    private boolean isNoted(SimulatedThread thread) {
+        return jvm.port.log().notes().areWanted() && canRunBesideOthers(thread) && notes.admits();
+    }
+
+    private void noteBranch(boolean[] flags, int probe) {
+        if (jvm.world.cluster().ranApplication() && isNoted(SimulatedThread.current())) {
+            SimulatedJvm.runOutside(() -> notes.branch(flags, probe, Frames::placeOfBranch));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.harness.library.ProjectSettings.FailingRaces;
 import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.PrintedText;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -89,6 +90,11 @@ public final class SimulatedJvm {
         beginAt(StartDate.DEFAULT);
         PrintedText.capture();
         port.log().source(SimulatedThread::currentOwner);
+        // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
+        port.log().notes().locateBy(() -> SimulatedThread.currentOwner() != null
+                && (world.cluster().ranApplication() || accesses.notes.hasAny())
+                        ? Frames.site(this::isApplication)
+                        : Note.Site.NONE);
     }
 
     /** Runs the code that defines a scenario. It sees the clock at the beginning of an execution. */
@@ -321,6 +327,7 @@ public final class SimulatedJvm {
     /** Releases the objects of the application that only the search for races still refers to. */
     public void forgetAccesses() {
         accesses.nearMisses.clear();
+        accesses.notes.clear();
     }
 
     public Census census() {

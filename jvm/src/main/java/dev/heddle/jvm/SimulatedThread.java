@@ -10,6 +10,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
@@ -323,6 +324,7 @@ public final class SimulatedThread {
             timeout = new WakeUp(this, jvm.port.nowNanos() + waitNanos);
             jvm.port.arm(timeout);
         }
+        process.jvm.port.log().notes().add(Note.Kind.WAIT, why == State.BLOCKED ? "waits for a lock" : "", "");
         suspend();
     }
 

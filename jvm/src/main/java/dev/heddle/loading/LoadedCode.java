@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,6 +83,19 @@ final class LoadedCode implements CodeUnderTest {
     @Override
     public List<SourceFile> sources() {
         return analysis().sources((name, path) -> SourceLookup.read(classPath.find(name + ".class").path(), path));
+    }
+
+    @Override
+    public List<String> source(String file) {
+        Set<List<Object>> folders = new HashSet<>();
+        List<List<String>> texts = application.stream().map(LoadedCode::nameOf).flatMap(name -> {
+            Path classes = classPath.find(name + ".class").path();
+            return folders.add(List.of(classes, packageOf(name)))
+                    ? Stream.of(SourceLookup.read(classes, packageOf(name) + file))
+                    : Stream.empty();
+        }).filter(lines -> !lines.isEmpty()).distinct().toList();
+        // Two packages may have a file of this name, and the wrong one would mislead.
+        return texts.size() == 1 ? texts.get(0) : List.of();
     }
 
     @Override

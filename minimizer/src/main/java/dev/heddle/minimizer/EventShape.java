@@ -133,4 +133,11 @@ public final class EventShape {
                 .mapToObj(events::get)
                 .collect(Collectors.toUnmodifiableList());
     }
+
+    /** Returns events in simulated time, with all from an index on delayed. */
+    public static List<Event> shifted(List<Event> events, int from, long nanos) {
+        List<Event> moved = new ArrayList<>(events);
+        moved.subList(from, moved.size()).replaceAll(event -> new At(event.atNanos() + nanos, At.plain(event)));
+        return moved;
+    }
 }

@@ -258,4 +258,11 @@ public final class Minimizer {
     private void tick() {
         listener.progress(activity, budget.best(), budget.replays());
     }
+
+    /** Shrinks an execution once, on the calling thread, with a limited number of replays. */
+    public static Execution shrink(Experiment experiment, List<Pass> passes, Execution start, long maxReplays) {
+        Budget endless = new Budget(WallClock::nanos, Long.MAX_VALUE);
+        return descend(Search.optional(experiment, start.violation(), endless, maxReplays), passes, start, null)
+                .execution();
+    }
 }

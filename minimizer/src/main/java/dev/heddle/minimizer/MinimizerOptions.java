@@ -10,8 +10,10 @@ package dev.heddle.minimizer;
  * @param timeNanos minimizing ends after this time, with the smallest execution so far
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
-    /** The default budget: a few seconds for the bundled targets. More replays rarely give a shorter schedule. */
-    public static final long DEFAULT_REPLAYS = 6_000;
+    /** The budget of a long search: some seconds for the bundled targets. More replays rarely gain anything. */
+    public static final long LONG_REPLAYS = 6_000;
+    /** The budget of a search whose user waits for the story. */
+    public static final long QUICK_REPLAYS = 600;
 
     public MinimizerOptions {
         if (jobs < 1 || replays < 1 || timeNanos < 1) {

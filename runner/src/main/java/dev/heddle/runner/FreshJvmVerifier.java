@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Verifies schedules with {@code heddle replay} in a child JVM.
@@ -24,7 +25,8 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
         FreshJvm.Result result;
         try {
             // A single replay ends before the optimizing compiler pays off.
-            result = jvm.run(List.of("-XX:TieredStopAtLevel=1"), arguments(file));
+            result = jvm.run(List.of("-XX:TieredStopAtLevel=1"),
+                    Stream.concat(arguments(file).stream(), Stream.of("--no-story")).toList());
         } catch (IOException e) {
             return unknown(e.getMessage());
         }

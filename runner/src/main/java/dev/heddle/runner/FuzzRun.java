@@ -12,6 +12,8 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
+import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,16 +40,19 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * The options of a run.
      *
      * @param coverage true to count what happens in all executions
-     * @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are
+     * @param minimizing the limits of minimizing each find, or null to keep finds as they are
      * @param distribution divides the campaign among processes
      * @param accepted the causes of the finds that are only counted
      */
     public record Plan(
-            CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution,
+            CampaignOptions campaign, boolean coverage, MinimizerOptions minimizing, Distribution distribution,
             Set<String> accepted) {
 
+        /** @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are */
         public Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {
-            this(campaign, coverage, minimizeNanos, distribution, Set.of());
+            this(campaign, coverage, minimizeNanos == 0 ? null
+                    : new MinimizerOptions(campaign.jobs(), MinimizerOptions.QUICK_REPLAYS, minimizeNanos),
+                    distribution, Set.of());
         }
     }
 
@@ -75,7 +80,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 "execution " + find.execution() + ": " + FindFiles.summary(find)));
         List<SavedFind> finds = verified(observer.finds.save(own.finds()));
         finds.forEach(context.listener()::found);
-        finds = minimized(finds);
+        finds = minimized(finds).stream().map(this::explained).toList();
         // Add the head start of any process that began this campaign earlier.
         long nanosToFind = (observer.nanosToFind > 0 ? observer.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
@@ -115,22 +120,20 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             }
             RunContext.Verified verified = context.verify(find.schedule(), find.find().schedule(),
                     RunFiles.name("unrepeatable", checked.size(), ".schedule"), files, target);
-            checked.add(new SavedFind(find.find(), verified.file(), verified.result(), null));
+            checked.add(new SavedFind(find.find(), verified.file(), verified.result(), null, Story.NONE));
         }
         return checked;
     }
 
     private List<SavedFind> minimized(List<SavedFind> finds) {
-        if (plan.minimizeNanos() == 0) {
+        if (plan.minimizing() == null) {
             return finds;
         }
         CampaignOptions options = plan.campaign();
-        MinimizerOptions limits =
-                new MinimizerOptions(options.jobs(), MinimizerOptions.DEFAULT_REPLAYS, plan.minimizeNanos());
         Minimization minimization = new Minimization(context, target, files, new Minimization.Terms(
                 Faults.moves(options.settings().faults(), options.settings().weights()),
                 FreshExecutions.of(options.strategy(), options.settings(), options.run().limits()),
-                limits.lookingAfresh(), plan.distribution()));
+                plan.minimizing().lookingAfresh(), plan.distribution()));
         List<SavedFind> minimized = new ArrayList<>(finds);
         int first = plan.distribution().firstToMinimize(finds.size());
         for (int i = 0; i < finds.size(); i++) {
@@ -140,6 +143,13 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             }
         }
         return minimized;
+    }
+
+    /** Explains a violation as it was found, unless minimizing has explained it. */
+    private SavedFind explained(SavedFind find) {
+        return find.exit() != ExitCode.VIOLATION || find.shortened()
+                ? find
+                : find.withStory(context.explain(find.find().schedule(), find.violation(), target));
     }
 
     /** Minimizes a find. An error leaves the find as it was. */
@@ -160,8 +170,8 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         Path report = null;
         for (SavedFind find : finds) {
             if (find.replayable() && !context.control().stopRequested()) {
-                Path page =
-                        pages.write(page(find, primary), find.find().schedule(), find.schedule(), find.minimized());
+                Path page = pages.write(
+                        page(find, primary), find.find().schedule(), find.schedule(), find.minimized(), find.story());
                 report = find == primary ? page : report;
             }
         }

@@ -5,6 +5,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -19,6 +20,8 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.UnreliableException;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.FreshExecutions;
+import dev.heddle.minimizer.engine.TraceFormatter;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.runner.MinimizedFind.Refusal;
 import dev.heddle.runner.process.ExitCode;
@@ -88,18 +91,19 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(progress.name + ".schedule", text(smallest, progress.from));
         context.listener().begins("explaining " + progress.name + ".schedule");
-        String trace = saveTrace(smallest, progress.name + ".trace");
+        Story story = context.explain(smallest.schedule(), smallest.violation(), target);
+        saveTrace(smallest.schedule(), story, progress.name + ".trace");
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
             others.add(new MinimizedFind.Other(other, files.saveNext("other", text(other, progress.from))));
         }
         if (file == null || context.control().stopRequested()) {
-            return new MinimizedFind(minimized, file, trace, others, Verification.NONE, null);
+            return new MinimizedFind(minimized, file, story, others, Verification.NONE, null);
         }
         RunContext.Verified verified =
                 context.verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule", files,
                         target);
-        return new MinimizedFind(minimized, verified.file(), trace, others, verified.result(), null);
+        return new MinimizedFind(minimized, verified.file(), story, others, verified.result(), null);
     }
 
     private static Schedule recorded(Execution execution) {
@@ -112,15 +116,13 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return ScheduleFormat.write(recorded(execution), List.of(summary, "minimized from " + from.length()));
     }
 
-    /** Saves the explanation and the steps. Returns their text, or null after an error. */
-    private String saveTrace(Execution execution, String name) {
+    private void saveTrace(Schedule schedule, Story story, String name) {
         try {
-            String trace = target.traceFormatter().of(execution.schedule(), execution.violation());
-            files.save(name, trace);
-            return trace;
+            ExecutionRecord steps = Replay.recording(schedule)
+                    .run(target.ofSize(schedule.header().nodes()), target.invariants()).record();
+            files.save(name, TraceFormatter.text(schedule.header(), story.lines(), steps));
         } catch (HookError | RuntimeException e) {
             context.listener().note(name + " could not be generated: " + e);
-            return null;
         }
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.runner;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,12 +13,11 @@ import java.util.List;
  *
  * @param minimized null if minimizing was refused
  * @param schedule the saved schedule, or null
- * @param trace the text of its trace file, or null if there is none
  * @param others the other violations that occurred
  * @param refusal the reason why minimizing was refused, or null
  */
 public record MinimizedFind(
-        Minimized minimized, Path schedule, String trace, List<Other> others, Verification verification,
+        Minimized minimized, Path schedule, Story story, List<Other> others, Verification verification,
         Refusal refusal) {
 
     /** An execution with another violation. Its file is null if it could not be saved. */
@@ -37,7 +37,7 @@ public record MinimizedFind(
 
     /** @param best the best schedule so far, or null */
     static MinimizedFind refused(Refusal refusal, Path best) {
-        return new MinimizedFind(null, best, null, List.of(), Verification.NONE, refusal);
+        return new MinimizedFind(null, best, Story.NONE, List.of(), Verification.NONE, refusal);
     }
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */

@@ -5,9 +5,8 @@ import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.minimizer.explanation.Explanation;
-import dev.heddle.minimizer.explanation.FirstDifference;
 import dev.heddle.minimizer.explanation.Odds;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
 import java.util.List;
@@ -19,9 +18,10 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
      * Replays a schedule.
      *
      * @param name the name of the execution on the page
+     * @param story the story of the schedule, or null to work it out
      * @throws UncontrolledException if a handler hangs
      */
-    public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved) {
+    public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved, Story story) {
         int nodes = schedule.header().nodes();
         Target target = resolved.ofSize(nodes);
         Replay.Result result = Replay.recording(schedule).run(target, resolved.invariants());
@@ -29,22 +29,8 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
             throw new UncontrolledException(((Outcome.Rejected) result.outcome()).uncontrolled());
         }
         SpaceTime diagram = new SpaceTime(schedule, result.record(), result.outcome());
-        if (!(result.outcome() instanceof Outcome.Violated end)) {
-            return new RecordedReplay(new RecordedExecution(name, diagram, null, List.of()), result);
-        }
-        Explanation account =
-                new Explanation(result.record(), end).shortened(schedule, () -> target, resolved.invariants());
-        Target right = account.isShortened() ? null : resolved.withoutBugs(nodes).orElse(null);
-        Replay.Result without = right == null
-                ? null
-                : new Replay(schedule, true, 1, true).run(right, resolved.invariants());
-        if (without == null || without.record() == null) {
-            return new RecordedReplay(new RecordedExecution(name, diagram, null, account.lines()), result);
-        }
-        String bugs = String.join(", ", schedule.header().bugs());
-        FirstDifference difference = account.firstDifference(without.record(), bugs).orElse(null);
-        return new RecordedReplay(
-                new RecordedExecution(name, diagram, difference, account.linesAgainst(without.record(), bugs)), result);
+        Story told = story == null ? result.story(resolved) : story;
+        return new RecordedReplay(RecordedExecution.of(name, diagram, told, resolved::sourceOf), result);
     }
 
     /**
@@ -57,14 +43,12 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
         if (!(result.outcome() instanceof Outcome.Violated end) || !schedule.header().timing().simulated()) {
             throw new UsageException("--reruns needs a schedule in simulated time that shows a violation");
         }
-        List<Integer> steps = Stream.concat(Stream.of(1), execution.account().stream()
-                .filter(line -> line.matches("\\d+\\. .*"))
-                .map(line -> Integer.valueOf(line.substring(0, line.indexOf('.')))))
+        List<Integer> steps = Stream.concat(Stream.of(1), execution.story().told().stream().map(Story.Line::step))
                 .filter(step -> step < result.record().steps().size()).distinct().toList();
         Target target = resolved.ofSize(schedule.header().nodes());
         try (Replayer replayer = new Replayer(target, target.invariants(resolved.invariants()), schedule.header())) {
             return new RecordedReplay(new RecordedExecution(execution.name(), execution.diagram(),
-                    execution.difference(), execution.account(),
+                    execution.story(), execution.sources(),
                     Odds.of(replayer, schedule, end.violation(), steps, reruns)), result);
         }
     }

@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
@@ -14,6 +15,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
+import dev.heddle.minimizer.explanation.Story;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,14 +45,20 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             ExecutionRecord record,
             Schedule executed,
             int differing,
-            Set<String> undecided) {
+            Set<String> undecided,
+            Caveats caveats) {
         /** Returns the result for a target that did something uncontrolled before anything was recorded. */
         public static Result rejected(Outcome.Rejected outcome, long deliveries) {
-            return new Result(outcome, List.of(), deliveries, null, null, 0, Set.of());
+            return new Result(outcome, List.of(), deliveries, null, null, 0, Set.of(), new Caveats(Set.of()));
         }
 
         private Result differing(int run) {
-            return new Result(outcome, skippedEvents, deliveries, record, executed, run, undecided);
+            return new Result(outcome, skippedEvents, deliveries, record, executed, run, undecided, caveats);
+        }
+
+        /** Explains the violation, if there is one. */
+        public Story story(ResolvedTarget target) {
+            return outcome instanceof Outcome.Violated end ? target.story(executed, end.violation()) : Story.NONE;
         }
 
         /** Returns the number of events that were not possible. */
@@ -86,7 +94,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         } catch (UncontrolledException hung) {
             return Result.rejected(new Outcome.Rejected(hung.behavior()), heartbeat.deliveries());
         } catch (HookError error) {
-            failed.accept(TraceFormatter.untilError(schedule.header(), recorder.record(), error));
+            failed.accept(TraceFormatter.text(schedule.header(),
+                    ("The execution ends with an error: " + error.getMessage()).lines().toList(), recorder.record()));
             throw error;
         }
     }
@@ -112,7 +121,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         return new Result(result.outcome(), result.skippedEvents(), world.deliveries(),
                 recorded ? recorder.record() : null,
                 new Schedule(schedule.header(), replayer.coordinator().events()), 0,
-                replayer.coordinator().undecided().keySet());
+                replayer.coordinator().undecided().keySet(), new Caveats(world.port().takeRemarks()));
     }
 
     private static boolean same(Result a, Result b) {
@@ -120,22 +129,5 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
                 && a.deliveries() == b.deliveries()
                 && a.skippedEvents().equals(b.skippedEvents())
                 && (a.record() == null || a.record().sameAs(b.record()));
-    }
-
-    /**
-     * Returns the text of the trace file, beginning with an explanation of the violation, if any. Omits the explanation
-     * if generating it fails.
-     */
-    public String trace(Result result, ResolvedTarget resolved) {
-        String steps = TraceFormatter.steps(schedule.header(), result.record());
-        if (!(result.outcome() instanceof Outcome.Violated violated)) {
-            return steps;
-        }
-        try {
-            return HangGuard.call(
-                    () -> resolved.traceFormatter().of(result.executed(), result.record(), violated), new Heartbeat());
-        } catch (HookError | RuntimeException failed) {
-            return steps;
-        }
     }
 }

@@ -1,7 +1,11 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
@@ -12,7 +16,9 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.minimizer.engine.TraceFormatter;
+import dev.heddle.minimizer.explanation.Narrator;
+import dev.heddle.minimizer.explanation.Replays;
+import dev.heddle.minimizer.explanation.Story;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -145,8 +151,30 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return RunOptions.of(header);
     }
 
-    public TraceFormatter traceFormatter() {
-        return new TraceFormatter(this::ofSize, this::withoutBugs, invariants(), runOptions());
+    /** Explains the violation of a schedule. If that fails, the story says why. */
+    public Story story(Schedule schedule, Violation violation) {
+        Heartbeat heartbeat = new Heartbeat();
+        int nodes = schedule.header().nodes();
+        try {
+            return HangGuard.call(() -> {
+                try (Replayer own = replayer(ofSize(nodes));
+                        Replayer right = withoutBugs(nodes).map(this::replayer).orElse(null)) {
+                    return Narrator.tell(Replays.of(own, heartbeat),
+                            right == null ? null : Replays.of(right, heartbeat), schedule, violation);
+                }
+            }, heartbeat);
+        } catch (HookError | RuntimeException failed) {
+            return Story.untold(violation, "a replay has failed with " + failed);
+        }
+    }
+
+    private Replayer replayer(Target own) {
+        return new Replayer(own, own.invariants(invariants()), runOptions());
+    }
+
+    /** See {@link CodeUnderTest#source}. */
+    public List<String> sourceOf(String file) {
+        return source.factory().code().map(code -> code.source(file)).orElse(List.of());
     }
 
     private static Target create(TargetFactory factory, Header header) {

@@ -1,8 +1,10 @@
 package dev.heddle.runner;
 
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.minimizer.explanation.Story;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -23,6 +25,15 @@ public record RunContext(RunListener listener, RunControl control, Verifier veri
             files.rename(SecondHashes.beside(file), SecondHashes.beside(renamed).getFileName().toString());
         }
         return new Verified(renamed, result.renamed(file.toString(), renamed.toString()));
+    }
+
+    /** Explains a violation, and tells the listener at once. */
+    Story explain(Schedule schedule, Violation violation, ResolvedTarget target) {
+        Story story = control.stopRequested()
+                ? Story.untold(violation, "the run was interrupted")
+                : target.story(schedule, violation);
+        listener.explained(story);
+        return story;
     }
 
     private void saveHashes(Path file, Schedule schedule, RunFiles files, ResolvedTarget target) {

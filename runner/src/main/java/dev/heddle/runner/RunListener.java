@@ -1,9 +1,14 @@
 package dev.heddle.runner;
 
+import dev.heddle.minimizer.explanation.Story;
+
 /** Receives the progress of a run. */
 public interface RunListener {
     /** Called when a find has been saved and verified, before it is minimized. */
     default void found(SavedFind find) {}
+
+    /** Called as soon as the story of a find is known. */
+    default void explained(Story story) {}
 
     /** Called several times a second with the current status. */
     default void progress(String status) {}

@@ -5,6 +5,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 
@@ -13,14 +14,19 @@ import java.nio.file.Path;
  *
  * @param schedule the saved schedule, or null if it could not be saved
  * @param minimized the result of minimizing, or null if that was not tried
+ * @param story the story of the {@link #shortest} schedule
  */
-public record SavedFind(Find find, Path schedule, Verification verification, MinimizedFind minimized) {
+public record SavedFind(Find find, Path schedule, Verification verification, MinimizedFind minimized, Story story) {
     SavedFind(Find find, Path schedule) {
-        this(find, schedule, Verification.NONE, null);
+        this(find, schedule, Verification.NONE, null, Story.NONE);
     }
 
     SavedFind withMinimized(MinimizedFind result) {
-        return new SavedFind(find, schedule, verification, result);
+        return new SavedFind(find, schedule, verification, result, result.story());
+    }
+
+    SavedFind withStory(Story told) {
+        return new SavedFind(find, schedule, verification, minimized, told);
     }
 
     /** Returns the violation, or null. */

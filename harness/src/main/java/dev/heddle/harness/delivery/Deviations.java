@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * A fixed order of the steps in simulated time, and the deviations from it in the current execution.
@@ -38,7 +37,7 @@ public final class Deviations {
     private final List<Event> chosen = new ArrayList<>();
     private boolean enabled;
     private Chooser chooser;
-    private Consumer<String> places;
+    private boolean watched;
 
     /** The decisions of a search. */
     public interface Chooser {
@@ -68,7 +67,7 @@ public final class Deviations {
         planned.clear();
         chosen.clear();
         chooser = null;
-        places = null;
+        watched = false;
     }
 
     /** Lets a search choose the deviations of this execution. Must be called before the first step. */
@@ -76,9 +75,9 @@ public final class Deviations {
         chooser = decisions;
     }
 
-    /** Reports each place at which code could be preempted in this execution, as {@code Cache.java:41}. */
-    public void watch(Consumer<String> listener) {
-        places = listener;
+    /** Makes the code of this execution report its operations, which reveals the variables that threads share. */
+    public void watch() {
+        watched = true;
     }
 
     /** Returns the deviations that the search has chosen. A replay of them at time 0 repeats the execution. */
@@ -125,14 +124,11 @@ public final class Deviations {
 
     /** Returns true if running code has to report its operations. */
     public boolean needOperations() {
-        return chooser != null || places != null;
+        return chooser != null || watched;
     }
 
     /** Called before an operation; see {@link Preemptions#reach}. Returns true if a search preempts the code there. */
     public boolean preempts(Endpoint owner, String place, boolean shared, BooleanSupplier canStop) {
-        if (places != null) {
-            places.accept(place);
-        }
         if (chooser == null) {
             return false;
         }

@@ -94,7 +94,7 @@ public final class History {
 
     /** Reports each message, timer and task that is created from now on, even if it is not kept. */
     public void watch(Consumer<Pending> listener) {
-        watcher = listener;
+        watcher = watcher == null ? listener : watcher.andThen(listener);
     }
 
     void created(Pending pending) {

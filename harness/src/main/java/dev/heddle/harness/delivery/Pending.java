@@ -72,6 +72,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return false;
     }
 
+    /** Returns true for a message of a library's own protocol between nodes, such as a heartbeat. */
+    public boolean isProtocol() {
+        return false;
+    }
+
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {
         return serial;

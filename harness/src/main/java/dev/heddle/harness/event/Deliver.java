@@ -40,4 +40,9 @@ public record Deliver(Envelope message) implements Handover {
     public Event withMessage(Envelope other) {
         return new Deliver(other);
     }
+
+    @Override
+    public String owner() {
+        return message.to();
+    }
 }

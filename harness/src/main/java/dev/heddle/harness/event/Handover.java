@@ -7,6 +7,9 @@ public sealed interface Handover extends Event.Delivery permits Deliver, Fire, R
     /** Returns the 1-based position among the deliveries with the same actors and text. */
     int occurrence();
 
+    /** Returns the actor or thread that handles the delivery. */
+    String owner();
+
     @Override
     default Event.Delivery delivery() {
         return this;

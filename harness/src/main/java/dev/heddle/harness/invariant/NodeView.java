@@ -1,6 +1,7 @@
 package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.schedule.ObjectText;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
@@ -24,5 +25,16 @@ public interface NodeView {
             }
         });
         return first[0];
+    }
+
+    /**
+     * Describes a change of a field for stories, as a clause without its subject.
+     *
+     * @param removed the elements that a list has lost, or the former value
+     * @param added the elements that a list has gained, or the new value
+     * @return null for the usual words
+     */
+    default String describeChange(String field, List<String> removed, List<String> added) {
+        return null;
     }
 }

@@ -15,6 +15,7 @@ public final class ApplicationLog {
     private final List<LogLine> lines = new ArrayList<>();
     private final StringBuilder unfinished = new StringBuilder();
     private final StringBuilder recent = new StringBuilder();
+    private final StepNotes notes = new StepNotes();
     private Supplier<?> source = () -> null;
     private boolean recording;
 
@@ -36,6 +37,7 @@ public final class ApplicationLog {
     /** Starts or stops recording lines. */
     public void record(boolean on) {
         recording = on;
+        notes.begin(false, "");
         recent.setLength(0);
         clear();
     }
@@ -69,6 +71,7 @@ public final class ApplicationLog {
     public void addFrom(Object actor, String level, String text) {
         if (recording && lines.size() < MAX_LINES) {
             String stable = StableText.of(text);
+            notes.add(level.equals(LogLine.DISK) ? Note.Kind.LOSS : Note.Kind.LOG, stable, level);
             lines.add(new LogLine(actor == null ? "system" : actor.toString(), level, stable.length() <= MAX_TEXT
                     ? stable
                     : stable.substring(0, MAX_TEXT) + "… (length " + stable.length() + ")"));
@@ -111,5 +114,9 @@ public final class ApplicationLog {
             print("OUT", "\n");
         }
         return List.copyOf(lines);
+    }
+
+    public StepNotes notes() {
+        return notes;
     }
 }

@@ -9,17 +9,8 @@ package dev.heddle.harness.log;
 public record LogLine(String source, String level, String text) {
     /** The level of a line with the stack of a deadlocked thread: its frames, the innermost first. */
     public static final String STACK = "STACK";
-    /** The level of a line about something that the code of a test does, such as a send. */
-    public static final String ACTION = "ACTION";
-
-    /** The level of a line with the simple name of an exception that the code of a test has caught. */
-    public static final String CAUGHT = "CAUGHT";
-
     /** The level of a line about a file that has lost changes in a loss of power. */
     public static final String DISK = "DISK";
-
-    /** The text between an {@link #ACTION} and its source line. */
-    public static final String AT = " @ ";
 
     /** The text between two frames of a {@link #STACK}. */
     public static final String CALLED_BY = " < ";

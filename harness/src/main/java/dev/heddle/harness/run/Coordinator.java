@@ -75,6 +75,7 @@ public final class Coordinator implements AutoCloseable {
             }
             prepare(seed);
             world.log().record(listener.recordsLog());
+            listener.begins(world);
             Execution execution =
                     new Execution(new FairEndStrategy(strategy, target.workload(), monitors.goals()), listener);
             execution.run();

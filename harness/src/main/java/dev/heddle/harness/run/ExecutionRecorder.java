@@ -48,4 +48,9 @@ public final class ExecutionRecorder implements StepListener {
     public ExecutionRecord record() {
         return new ExecutionRecord(nodes, steps, messages);
     }
+
+    /** Returns the record of the last step. */
+    public StepRecord last() {
+        return steps.get(steps.size() - 1);
+    }
 }

@@ -15,4 +15,7 @@ public interface StepListener {
     default boolean recordsLog() {
         return false;
     }
+
+    /** Called before the first step. */
+    default void begins(World world) {}
 }

@@ -23,14 +23,6 @@ public final class Excerpt {
         return of(text, MAX_VALUE);
     }
 
-    /** Returns {@code before -> after}. Of long values, shows only the place where they first differ. */
-    public static String ofChange(String before, String after) {
-        boolean early = Arrays.mismatch(before.toCharArray(), after.toCharArray()) < CONTEXT;
-        return early || Math.max(before.length(), after.length()) <= MAX_VALUE
-                ? ofValue(before) + " -> " + ofValue(after)
-                : contrasted(before, after) + " -> " + contrasted(after, before);
-    }
-
     /**
      * Returns a text in one line that shows where it first differs from another text. Leaves out the equal parts of a
      * long text, and escapes line breaks, because they may be the difference.

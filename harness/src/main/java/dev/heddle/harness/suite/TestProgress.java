@@ -3,7 +3,6 @@ package dev.heddle.harness.suite;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Remark;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +24,6 @@ public final class TestProgress {
     private final LongSupplier step;
     private final Set<String> planned = new LinkedHashSet<>();
     private final Map<String, TestResult> results = new LinkedHashMap<>();
-    private final List<Caught> caught = new ArrayList<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
     private final Map<String, String> deadlocks = new HashMap<>();
     private final Set<String> concurrent = new HashSet<>();
@@ -33,7 +31,6 @@ public final class TestProgress {
     private long lastEndStep;
     private volatile long lastWorkStep = -1;
     private String running;
-    private long firstStep;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
     private Throwable hang;
@@ -50,13 +47,10 @@ public final class TestProgress {
     /** True once the results are final. A thread that was given up as hanging may still report some. */
     private boolean over;
 
-    private record Caught(Throwable thrown, long step) {}
-
     /** @param step returns the number of the current step */
     public TestProgress(LongSupplier step) {
         this.step = step;
-        firstStep = step.getAsLong();
-        lastEndStep = firstStep;
+        lastEndStep = step.getAsLong();
     }
 
     // ---- called by frameworks ----
@@ -69,7 +63,6 @@ public final class TestProgress {
     /** Reports the beginning of a test. Not every framework does so. */
     public synchronized void started(String test) {
         running = test;
-        firstStep = step.getAsLong();
     }
 
     /** @param thrown the reason of a failure or a skip, or null */
@@ -100,7 +93,7 @@ public final class TestProgress {
             reason = race;
             actual = TestResult.Status.FAILED;
         }
-        results.merge(test, new TestResult(actual, reason, uncontrolled, firstStep, stepOf(reason)),
+        results.merge(test, new TestResult(actual, reason, uncontrolled),
                 (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
         if (lastWorkStep >= lastEndStep) {
             concurrent.add(test);
@@ -112,22 +105,10 @@ public final class TestProgress {
         race = null;
         deadlock = null;
         deniedNow = false;
-        caught.clear();
-        firstStep = step.getAsLong();
         count++;
     }
 
-    private long stepOf(Throwable thrown) {
-        return caught.stream().filter(one -> one.thrown == thrown).mapToLong(Caught::step).findFirst()
-                .orElseGet(step);
-    }
-
     // ---- called by the simulation ----
-
-    /** Reports that code has caught an exception. The first catch tells in which step a test has failed. */
-    public synchronized void caught(Throwable thrown) {
-        caught.add(new Caught(thrown, step.getAsLong()));
-    }
 
     /** Reports a message, a task or a timer for anyone but the thread of the tests. */
     public void createdWork() {
@@ -148,14 +129,12 @@ public final class TestProgress {
     /** Fails the test that finishes next, because it would never have ended by itself. */
     public synchronized void hangs(Throwable where) {
         hang = where;
-        caught(where);
     }
 
     /** Fails the test that finishes next, unless it has a failure of its own. */
     public synchronized void raced(DataRace found) {
         if (race == null) {
             race = new DataRace.DataRaceError(found);
-            caught(race);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.heddle.harness.suite;
 
-import dev.heddle.harness.delivery.History;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 
 /**
@@ -8,11 +7,8 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
  *
  * @param thrown the reason why the test has failed or was skipped, or null
  * @param uncontrolled the reason why the test was rejected, or the limit that a failed test has exceeded; or null
- * @param firstStep the {@linkplain History#steps step} in which the test began
- * @param lastStep the step in which the test threw its exception, or else ended
  */
-public record TestResult(
-        Status status, Throwable thrown, UncontrolledBehavior uncontrolled, long firstStep, long lastStep) {
+public record TestResult(Status status, Throwable thrown, UncontrolledBehavior uncontrolled) {
     /** The ways in which a test can end. If a test reports two results, the one that is declared later here wins. */
     public enum Status {
         SKIPPED, PASSED, FAILED, REJECTED

@@ -26,6 +26,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.thread.ExecutionThreads;
@@ -76,7 +77,15 @@ public final class World {
         readiness = new Readiness(context, nodes.all());
         fairEnd = new FairEnd(nodes.all(), pendingEvents);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);
+        history.watch(this::noteCreation);
         reset(0);
+    }
+
+    private void noteCreation(Pending pending) {
+        if (log.notes().areWanted()) {
+            String delay = pending instanceof Timer timer ? Long.toString(timer.deadlineNanos() - nowNanos()) : "";
+            log.notes().add(Note.Kind.CREATION, delay, Integer.toString(history.size() - 1));
+        }
     }
 
     /** Connects the system under test. Called once, before the first execution. */

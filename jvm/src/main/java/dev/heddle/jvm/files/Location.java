@@ -1,5 +1,7 @@
 package dev.heddle.jvm.files;
 
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.StandardWatchEventKinds;
 import java.util.ArrayDeque;
@@ -74,5 +76,17 @@ public record Location(Directory directory, String name, Inode inode) {
         Errno.EINVAL.raiseIf(name.equals(".") || name.equals(".."));
         Errno.ENOENT.raiseIf(directory.links == 0);
         Errno.EACCES.raiseIf(!directory.allows(Inode.WRITE));
+    }
+
+    /** Notes a deed for the story. The form has a {@code %s} for the path. */
+    void note(String form) {
+        StepNotes notes = StepNotes.current();
+        if (notes != null) {
+            notes.add(Note.Kind.ACTION, form.replace("%s", shownPath()), shownPath());
+        }
+    }
+
+    String shownPath() {
+        return SimulatedFileSystem.shown(realPath());
     }
 }

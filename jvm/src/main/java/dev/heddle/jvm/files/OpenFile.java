@@ -65,6 +65,7 @@ public final class OpenFile {
         Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.WRITE));
         int count = from.remaining();
         long at = options.contains(StandardOpenOption.APPEND) ? size() : wanted;
+        location.note("writes to %s");
         change(at + count > size(), content -> content.write(at, from));
         return count;
     }
@@ -72,6 +73,7 @@ public final class OpenFile {
     /** Cuts the file, or extends it with zeros. */
     public void resize(long size) throws ErrnoException {
         Errno.EINVAL.raiseIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
+        location.note(size == 0 ? "empties %s" : "resizes %s");
         change(false, content -> content.resize(size));
     }
 
@@ -90,6 +92,7 @@ public final class OpenFile {
 
     /** Makes the file durable, together with its name. */
     public void force() throws ErrnoException {
+        location.note("forces %s");
         files.force(location.inode());
     }
 

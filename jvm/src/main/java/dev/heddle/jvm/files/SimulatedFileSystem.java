@@ -4,6 +4,7 @@ import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.disk.NodeDisk;
 import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.schedule.Quantity;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardWatchEventKinds;
@@ -141,6 +142,7 @@ public final class SimulatedFileSystem {
         boolean writes = options.contains(StandardOpenOption.WRITE);
         if (options.contains(StandardOpenOption.CREATE_NEW)
                 || options.contains(StandardOpenOption.CREATE) && at.inode() == null) {
+            at.note("creates %s");
             RegularFile created = create(at, new RegularFile(real, 0), permissions & ~UMASK);
             return new OpenFile(this, new Location(at.directory(), at.name(), created), options);
         }
@@ -155,6 +157,8 @@ public final class SimulatedFileSystem {
             if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
                 file.resize(0);
             }
+        } else if (inode instanceof RegularFile regular && regular.origin == null) {
+            at.note("opens %s (" + Quantity.of(inode.size(), "byte") + ")");
         }
         return file;
     }
@@ -202,6 +206,7 @@ public final class SimulatedFileSystem {
         at.requireChangeable();
         requireRemovable(inode, isDirectory);
         beforeWrite(false);
+        at.note("deletes %s");
         changeNames(at, null, inode);
     }
 
@@ -226,6 +231,7 @@ public final class SimulatedFileSystem {
                 requireRemovable(to.inode(), inode instanceof Directory);
             }
             beforeWrite(false);
+            to.note("renames " + from.shownPath() + " to %s");
             changeNames(from, to, inode);
         }
     }

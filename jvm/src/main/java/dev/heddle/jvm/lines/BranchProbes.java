@@ -1,5 +1,6 @@
 package dev.heddle.jvm.lines;
 
+import dev.heddle.harness.log.StepNotes;
 import java.lang.invoke.MethodHandles;
 import org.jacoco.core.internal.flow.ClassProbesAdapter;
 import org.jacoco.core.internal.instr.ClassInstrumenter;
@@ -69,6 +70,7 @@ public final class BranchProbes implements Opcodes {
         if (!flags[probe]) {
             flags[probe] = true;
         }
+        StepNotes.branch(flags, probe);
     }
 
     /** Returns a class with probes, or the original if the compiler has generated it or it cannot take them. */

@@ -2,12 +2,15 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.world.Port;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -33,7 +36,7 @@ public final class Connection {
     /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
     Supplier<Retransmission.Plan> keepAlive = () -> null;
 
-    private final Port port;
+    final Port port;
     private final Node node;
     private final Deque<ByteBuffer> received = new ArrayDeque<>();
     private Connection peer;
@@ -41,6 +44,8 @@ public final class Connection {
     private Runnable onChange = () -> {};
     /** The number of bytes that the peer has written and this end has not read. */
     private int unread;
+    /** The time at which this end last sent or received anything. */
+    private long usedNanos;
     private boolean established;
     /** True once the end of the peer's data has arrived. */
     private boolean inputEnded;
@@ -107,11 +112,24 @@ public final class Connection {
     }
 
     private void send(Segment.Kind kind, byte[] data, Runnable arrives) {
+        if (!isExternal() && peerNode != null && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET)) {
+            StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
+        }
+        usedNanos = port.nowNanos();
         if (isExternal() || peerNode == null || peerNode == node) {
             arrives.run();
         } else if (!Segment.isOff(node)) {
             port.send(new Segment(this, kind, data, arrives));
         }
+    }
+
+    private String describeEnd(Segment.Kind kind) {
+        if (!established) {
+            return (listeners == null ? "refuses a connection from " : "gives up connecting to ") + peerNode.name();
+        }
+        long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
+        return "closes its connection with " + peerNode.name() + (kind == Segment.Kind.RESET ? " by a reset" : "")
+                + (idleSeconds > 0 ? ", after " + idleSeconds + "s without traffic" : "");
     }
 
     private void change(Runnable update) {
@@ -227,7 +245,9 @@ public final class Connection {
     }
 
     private void receive(byte[] data) {
+        usedNanos = port.nowNanos();
         if (closed) {
+            port.log().notes().add(Note.Kind.EVENT, "discards bytes for a connection that it has closed", "");
             abort();
         } else if (!reset && data.length > 0) {
             change(() -> received.add(ByteBuffer.wrap(data)));

@@ -2,6 +2,7 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.log.Note;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -42,6 +43,10 @@ final class Segment extends Message {
 
     @Override
     protected void perform() {
+        if (kind == Kind.CLOSE || kind == Kind.RESET) {
+            sender.port.log().notes().add(Note.Kind.ACTION,
+                    "learns that " + sender.node().name() + " has closed the connection", "");
+        }
         arrives.run();
     }
 

@@ -1,29 +1,81 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.StepRecord;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The first step that differs between runs of a schedule with and without a seeded bug.
  *
  * @param event the number of the event, from 1
- * @param happening the event in words
+ * @param place the first line of the step that runs only with the bug, or an empty text
  * @param defect the name of the bug
- * @param absent true if the event does not happen without the bug; then there is nothing to compare
  * @param with the effects of the step, in words
  * @param without its effects without the bug, in words
  * @param right the fields of the step's node in the execution without the bug
  */
 public record FirstDifference(
-        int event,
-        String happening,
-        String defect,
-        boolean absent,
-        String with,
-        String without,
-        Map<String, String> right) {
+        int event, String place, String defect, String with, String without, Map<String, String> right) {
     public FirstDifference {
         right = Collections.unmodifiableMap(new LinkedHashMap<>(right));
+    }
+
+    /** Returns the first step whose deeds differ without the bugs, or null if the two differ in another way first. */
+    static FirstDifference between(Sentences wrong, Sentences right, String bugs) {
+        List<Integer> own = compared(wrong);
+        List<Integer> others = compared(right);
+        Set<String> ignored = differentFromTheStart(wrong.execution(), right.execution());
+        for (int i = 0; i < Math.min(own.size(), others.size()); i++) {
+            Sentences.Sentence with = wrong.of(own.get(i));
+            Sentences.Sentence without = right.of(others.get(i));
+            StepRecord step = right.execution().step(others.get(i));
+            if (!wrong.execution().event(own.get(i)).equals(step.event())) {
+                return null;
+            } else if (!effects(with, ignored).equals(effects(without, ignored))) {
+                List<String> places = right.execution().notes(others.get(i)).stream().map(Note::place).toList();
+                String place = wrong.execution().notes(own.get(i)).stream().map(Note::place)
+                        .filter(one -> !one.isEmpty() && !places.contains(one)).findFirst().orElse("");
+                return new FirstDifference(own.get(i) + 1, place, bugs,
+                        effects(with, Set.of()), effects(without, Set.of()),
+                        step.node() == null ? Map.of() : step.node().after().visibleFields());
+            }
+        }
+        return null;
+    }
+
+    /** Leaves out the starts, because two programs that start differently say nothing about the bug. */
+    private static List<Integer> compared(Sentences sentences) {
+        return IntStream.range(0, sentences.execution().size())
+                .filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed().toList();
+    }
+
+    /** Returns the fields that the two programs already show differently at their start. */
+    private static Set<String> differentFromTheStart(AnnotatedExecution one, AnnotatedExecution other) {
+        return IntStream.range(0, Math.min(one.size(), other.size()))
+                .filter(step -> one.event(step) instanceof Boot && other.event(step) instanceof Boot).boxed()
+                .flatMap(step -> NodeChange.between(
+                        one.step(step).node().after().fields(), other.step(step).node().after().fields()).stream())
+                .map(NodeChange.FieldChange::field).collect(Collectors.toSet());
+    }
+
+    private static String effects(Sentences.Sentence sentence, Set<String> ignored) {
+        StringJoiner effects = new StringJoiner(", ").setEmptyValue("has no such effect");
+        Sentences.kept(sentence.deeds().stream().filter(deed -> deed.kind().compareTo(Note.Kind.ACTION) <= 0
+                && !ignored.contains(deed.about())).toList()).forEach(deed -> effects.add(deed.text()));
+        return Sentences.plain(effects.toString());
+    }
+
+    String words() {
+        return "It first goes wrong at step " + event + (place.isEmpty() ? "" : " (" + place + ")")
+                + ". Without " + defect + ", that step " + without + ".";
     }
 }

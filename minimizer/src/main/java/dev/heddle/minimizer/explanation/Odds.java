@@ -10,7 +10,7 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import java.util.ArrayList;
+import dev.heddle.minimizer.EventShape;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -85,16 +85,11 @@ public record Odds(int reruns, List<Moment> moments, List<String> windows) {
             }
             String counts = DoubleStream.of(GAP_FACTORS)
                     .mapToLong(factor -> Math.round(gap * factor / GAP_UNIT_NANOS) * GAP_UNIT_NANOS).distinct()
-                    .mapToObj(other -> Form.seconds(other) + ": " + failuresWith(shifted(index, other - gap)))
+                    .mapToObj(other -> Form.seconds(other) + ": "
+                            + failuresWith(EventShape.shifted(events, index, other - gap)))
                     .collect(Collectors.joining(", "));
             return "Failures in " + reruns + " reruns, by the time from '" + At.plain(events.get(index - 1)).line()
                     + "' to '" + At.plain(events.get(index)).line() + "': " + counts + ".";
-        }
-
-        private List<Event> shifted(int from, long nanos) {
-            List<Event> events = new ArrayList<>(schedule.events());
-            events.subList(from, events.size()).replaceAll(event -> new At(event.atNanos() + nanos, At.plain(event)));
-            return events;
         }
 
         private long failuresWith(List<Event> events) {

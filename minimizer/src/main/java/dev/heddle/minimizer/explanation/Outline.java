@@ -48,8 +48,9 @@ public final class Outline {
         steps = execution.steps();
         for (Message message : execution.messages()) {
             messages.put(message.delivery(), message);
-            if (message.internal() && message.delivery() instanceof Deliver deliver) {
-                libraryActors.add(deliver.message().to());
+            if (message.internal() && (message.delivery() instanceof Deliver
+                    || message.delivery() instanceof Run run && run.task().equals("start"))) {
+                libraryActors.add(message.delivery().owner());
             }
         }
         execution.nodes().forEach(libraryActors::remove);
@@ -85,6 +86,11 @@ public final class Outline {
     public boolean isInternal(Handover delivery) {
         return delivery instanceof Fire fire && libraryActors.contains(fire.owner())
                 || messages.containsKey(delivery) && messages.get(delivery).internal();
+    }
+
+    /** Returns true for an actor of a library. */
+    boolean isOfLibrary(String actor) {
+        return libraryActors.contains(actor);
     }
 
     /** Returns the place at which the code of a step was preempted, or null if it was not. */

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.pass;
 
+import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Pass;
@@ -24,6 +25,15 @@ public final class Passes {
      */
     public static Function<Execution, Plan> all(Set<Move> faults) {
         return start -> start.schedule().header().timing().simulated() ? timed(start) : untimed(faults, start);
+    }
+
+    /**
+     * Returns the passes for the deviations of a test from its fixed order.
+     *
+     * @param fixedOrder the steps of the test in that order
+     */
+    public static List<Pass> ofTest(List<StepId> fixedOrder) {
+        return List.of(Chunks.removed(), new Singles(), new OneLongWait(fixedOrder));
     }
 
     /** Returns the passes for interventions in simulated time. */

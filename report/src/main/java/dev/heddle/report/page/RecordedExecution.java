@@ -2,35 +2,40 @@ package dev.heddle.report.page;
 
 import dev.heddle.minimizer.explanation.FirstDifference;
 import dev.heddle.minimizer.explanation.Odds;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.json.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One execution on a report page.
  *
  * @param name its display name, such as {@code minimized}
- * @param difference the first step that differs from the same execution without the bug, or null if unknown
- * @param account the lines of the explanation
+ * @param sources the lines of the files that the story names, as far as they were found
  * @param odds the results of reruns, or null
  */
 public record RecordedExecution(
-        String name, SpaceTime diagram, FirstDifference difference, List<String> account, Odds odds) {
-    public RecordedExecution {
-        account = List.copyOf(account);
-    }
-
-    public RecordedExecution(String name, SpaceTime diagram, FirstDifference difference, List<String> account) {
-        this(name, diagram, difference, account, null);
+        String name, SpaceTime diagram, Story story, SortedMap<String, List<String>> sources, Odds odds) {
+    /** @param source returns the lines of a file such as {@code Cart.java}, or none */
+    public static RecordedExecution of(
+            String name, SpaceTime diagram, Story story, Function<String, List<String>> source) {
+        SortedMap<String, List<String>> sources = new TreeMap<>();
+        Stream.concat(story.failing().stream(), story.passing().stream()).map(line -> line.place().split(":")[0])
+                .filter(file -> !file.isEmpty()).forEach(file -> sources.computeIfAbsent(file, source));
+        return new RecordedExecution(name, diagram, story, sources, null);
     }
 
     Json json() {
         return new Json()
                 .put("name", name)
-                .put("difference", difference == null ? null : json(difference))
-                .put("account", account)
+                .put("difference", story.difference() == null ? null : json(story.difference()))
+                .put("account", story.body())
                 .put("odds", odds == null ? null
                         : new Json().put("reruns", odds.reruns()).put("moments", odds.moments())
                                 .put("lines", odds.lines()))
@@ -41,7 +46,6 @@ public record RecordedExecution(
         return new Json()
                 .put("step", first.event())
                 .put("defect", first.defect())
-                .put("absent", first.absent())
                 .put("with", first.with())
                 .put("without", first.without())
                 .put("right", first.right().entrySet().stream().map(RecordedExecution::field).toList());

@@ -1,7 +1,6 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,11 +16,6 @@ import java.util.stream.Stream;
  * @param details the explanation and the next steps; if the case passed, the limits of what it checked
  */
 public record CaseResult(Status status, String message, List<String> details) {
-    private static final int MAX_LINES = 200;
-    /** The numbers of lines that are shown from the beginning and from the end of a longer text. */
-    private static final int HEAD = 60;
-    private static final int TAIL = 20;
-
     /** The verdict on a case. A skipped case has neither passed nor failed. */
     public enum Status {
         PASSED,
@@ -37,7 +31,7 @@ public record CaseResult(Status status, String message, List<String> details) {
     static CaseResult failed(List<String> what, List<String> how, List<String> next) {
         List<String> details = new ArrayList<>(what.subList(1, what.size()));
         details.add("");
-        details.addAll(folded(how));
+        details.addAll(how);
         details.add("");
         details.addAll(next);
         return new CaseResult(Status.FAILED, what.get(0), details);
@@ -59,32 +53,6 @@ public record CaseResult(Status status, String message, List<String> details) {
 
     static List<String> replaying(String command) {
         return List.of("replay it alone:", "  " + command);
-    }
-
-    /** Returns the lines of a trace without the schedule's header. */
-    static List<String> lines(String trace) {
-        return trace.lines().dropWhile(line -> !line.isEmpty()).skip(1).toList();
-    }
-
-    /** Shortens a long text. A trace keeps its explanation and its last steps, and any other text its two ends. */
-    private static List<String> folded(List<String> lines) {
-        if (lines.size() <= MAX_LINES) {
-            return lines;
-        }
-        int explanation = (int) lines.stream().takeWhile(line -> line.startsWith("#")).count();
-        List<String> shown = ends(lines.subList(0, explanation), HEAD, MAX_LINES - HEAD - TAIL);
-        shown.addAll(ends(lines.subList(explanation, lines.size()), explanation == 0 ? HEAD : 0, TAIL));
-        return shown;
-    }
-
-    private static List<String> ends(List<String> lines, int head, int tail) {
-        List<String> shown = new ArrayList<>(lines);
-        int omitted = lines.size() - head - tail;
-        if (omitted > 0) {
-            shown.subList(head, head + omitted).clear();
-            shown.add(head, "\u2026 " + Quantity.of(omitted, "line") + " omitted");
-        }
-        return shown;
     }
 
     /** Returns this result with a line that names its report page. */

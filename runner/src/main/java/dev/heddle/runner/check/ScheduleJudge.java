@@ -60,7 +60,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         if (result.outcome() instanceof Outcome.Violated violated) {
             return CaseResult.failed(
                     List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
-                    CaseResult.lines(target.traceFormatter().of(result.executed(), violated.violation())),
+                    result.story(target).body(),
                     CaseResult.replaying(command));
         } else if (result.outcome() instanceof Outcome.Rejected rejected) {
             return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);

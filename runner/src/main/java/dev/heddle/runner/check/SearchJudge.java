@@ -67,7 +67,7 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         List<String> what = new ArrayList<>(List.of(violation.headline(), "  " + origin));
         violation.advice().lines().forEach(advice -> what.add("  " + advice));
         if (find.schedule() == null) {
-            return CaseResult.failed(what, explanation(find, target),
+            return CaseResult.failed(what, find.story().body(),
                     List.of("the schedule could not be saved; it was printed to standard error instead"));
         } else if (!find.replayable()) {
             String output = find.verification().output();
@@ -76,7 +76,7 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
                     List.of("the schedule: " + find.schedule()));
         }
         what.add("  " + length(find));
-        return CaseResult.failed(what, explanation(find, target),
+        return CaseResult.failed(what, find.story().body(),
                 nextSteps(find.shortest(), CorpusPlace.name(scenario.type(), violation.invariant(), seed)));
     }
 
@@ -89,14 +89,6 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         }
         boolean refused = find.minimized() != null && find.minimized().refusal() != null;
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
-    }
-
-    private static List<String> explanation(SavedFind find, ResolvedTarget target) {
-        if (find.shortened()) {
-            String trace = find.minimized().trace();
-            return trace == null ? List.of("It could not be explained.") : CaseResult.lines(trace);
-        }
-        return CaseResult.lines(target.traceFormatter().of(find.find().schedule(), find.violation()));
     }
 
     /** Returns the instructions for keeping a schedule and for replaying it. */

@@ -6,6 +6,8 @@ import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.minimizer.explanation.Sentences;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,7 +146,8 @@ final class ClassVerdicts {
 
     private Explained explain(String test, TestTally tally) {
         Explained unexplained = new Explained(
-                new Diagnosis(null, null, tally.passing != null, List.of()), files.saveSchedule(test, tally.failing));
+                new Diagnosis(null, Story.NONE, tally.passing != null, List.of()),
+                files.saveSchedule(test, tally.failing));
         if (tally.failing.excess(test) != null) {
             // Each replay would use up the limit again.
             overLimit.add(test);
@@ -160,7 +163,7 @@ final class ClassVerdicts {
         }
         Diagnosis diagnosis = executor
                 .within(explainingNanos, () -> Diagnosis.of(executor, test, tally, files.options()))
-                .orElseGet(() -> new Diagnosis(null, null, passesSomehow(test, tally),
+                .orElseGet(() -> new Diagnosis(null, Story.NONE, passesSomehow(test, tally),
                         List.of("There was no time to minimize and explain this order.")));
         return new Explained(diagnosis, diagnosis.failing() == null
                 ? unexplained.schedule()
@@ -182,7 +185,7 @@ final class ClassVerdicts {
         List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
         Optional.ofNullable(failing.progress().deadlock(test)).ifPresent(deadlock -> details.add(
                 "deadlock: " + OWNER.matcher(deadlock)
-                        .replaceAll(owner -> Matcher.quoteReplacement(TestStep.name(owner.group())))));
+                        .replaceAll(owner -> Matcher.quoteReplacement(Sentences.name(owner.group())))));
         details.addAll(passes ? diagnosis.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
         // The plain runtime does not look for races, so its result would say nothing.
@@ -190,7 +193,7 @@ final class ClassVerdicts {
             comparable.add(test);
         }
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
-        Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay);
+        Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay, executor::source);
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
         Kind outcome = passes && isKnown(test) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
         return new TestVerdict(selection.className(), test, outcome, executions(tally), frequency(tally, passes),

@@ -1,24 +1,23 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.minimizer.explanation.Narrator;
+import dev.heddle.minimizer.explanation.Story;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The cause of a test's failure.
  *
  * @param failing the shortest failing order, or null if the failure does not occur while it is recorded
- * @param passing its passing neighbor, or null
  * @param passesSomehow true if the test is known to pass in some order
- * @param lines the explanation; empty if the test never passes
+ * @param story has no lines if the test never passes
+ * @param remarks further sentences
  */
-record Diagnosis(
-        TestExecutor.Recorded failing, TestExecutor.Recorded passing, boolean passesSomehow, List<String> lines) {
+record Diagnosis(TestExecutor.Recorded failing, Story story, boolean passesSomehow, List<String> remarks) {
     /** Minimizes and explains the failure of a test. */
     static Diagnosis of(TestExecutor executor, String test, TestTally tally, SuiteOptions options) {
         Examples examples = examples(executor, test, tally, options);
@@ -62,7 +61,8 @@ record Diagnosis(
 
     private static Diagnosis unexplained(TestExecutor executor, String test, Examples examples) {
         TestExecutor.Recorded failing = executor.record(examples.failing.order(), test);
-        return new Diagnosis(failing.trial().failed(test) ? failing : null, null, examples.passing != null, List.of());
+        return new Diagnosis(
+                failing.trial().failed(test) ? failing : null, Story.NONE, examples.passing != null, List.of());
     }
 
     /** A failing and a passing trial, each of which may be null. */
@@ -86,35 +86,27 @@ record Diagnosis(
     }
 
     private static Diagnosis explained(TestExecutor executor, String test, Examples examples) {
-        Neighbors neighbors = Neighbors.of(executor, test, examples.failing, examples.passing);
-        TestExecutor.Recorded failing = executor.record(neighbors.failing(), test);
+        TestReplays replays = new TestReplays(executor, test);
+        Order shortest = replays.shortest(examples.failing);
+        TestExecutor.Recorded failing = executor.record(shortest, test);
         if (!failing.trial().failedAs(examples.failing, test)) {
             return unexplained(executor, test, examples);
         }
-        TestExecutor.Recorded passing = null;
-        Swap swap = null;
-        if (neighbors.passing() != null) {
-            Neighbors closest = neighbors.closest(executor, test);
-            passing = executor.record(closest.passing(), test);
-            // A preemption explains itself, except if the test only lets an actor handle what it has sent.
-            swap = neighbors.decisive() instanceof Preempt preempt
-                    && !(preempt.place().equals(Deviations.AFTER_SEND)
-                            && TestProgram.isTestThread(preempt.owner()))
-                                    ? null
-                                    : Swap.between(executor.record(closest.failing(), test).steps(), passing.steps());
-        }
-        List<String> lines = new ArrayList<>(Story.of(failing, test, swap, neighbors.decisive()));
-        if (swap == null && neighbors.decisive() instanceof Preempt preempt) {
-            lines.add("It passes if " + TestStep.name(preempt.owner()) + " is "
-                    + (neighbors.failing().deviations().contains(preempt) ? "not " : "") + "preempted "
-                    + Story.where(preempt.place())
-                    + (preempt.occurrence() > 1 ? ", at its operation #" + preempt.occurrence() + " there." : "."));
-        } else if (passing == null && examples.passing != null && neighbors.failing().deviations().isEmpty()) {
-            lines.add("The order of the steps does not matter: the result depends on random numbers, or on the order"
-                    + " of a hash table.");
+        Story story = Narrator.tell(
+                replays, null, shortest.schedule(test), failing.trial().failures().get(test).violation());
+        List<String> remarks = new ArrayList<>();
+        if (story.passing().isEmpty() && examples.passing != null
+                && executor.replay(shortest.withSeed(examples.passing.order().seed()), test).passed(test)) {
+            remarks.add("It passes in the same order with another seed: the result depends on random numbers, or on"
+                    + " the order of a hash table.");
         }
         failing.trial().failedBefore(test).ifPresent(
-                first -> lines.add("The earlier test " + first + " failed too, and may have caused this failure."));
-        return new Diagnosis(failing, passing, passing != null || examples.passing != null, lines);
+                first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
+        return new Diagnosis(failing, story, !story.passing().isEmpty() || examples.passing != null, remarks);
+    }
+
+    /** Returns the story without its headline, and the remarks. */
+    List<String> lines() {
+        return Stream.concat(story.body().stream(), remarks.stream()).toList();
     }
 }

@@ -8,9 +8,9 @@ import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.RunFiles;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Saves the schedule and the report page of a test's failure. */
 record FailureFiles(SuiteOptions options, Consumer<String> notes) {
@@ -24,17 +24,12 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
     }
 
     /** Saves the page of a diagnosis. Returns its file, or null. */
-    Path savePage(String test, Diagnosis diagnosis, String replay) {
+    Path savePage(String test, Diagnosis diagnosis, String replay, Function<String, List<String>> source) {
         Trial failing = diagnosis.failing().trial();
         Schedule schedule = schedule(test, failing);
         Outcome failed = new Outcome.Violated(failing.failures().get(test).violation());
-        List<RecordedExecution> executions = new ArrayList<>(List.of(new RecordedExecution(
-                "failing", new SpaceTime(schedule, diagnosis.failing().record(), failed), null, diagnosis.lines())));
-        if (diagnosis.passing() != null) {
-            Schedule passing = diagnosis.passing().trial().order().schedule(test);
-            executions.add(new RecordedExecution("passing",
-                    new SpaceTime(passing, diagnosis.passing().record(), new Outcome.Passed()), null, List.of()));
-        }
+        List<RecordedExecution> executions = List.of(RecordedExecution.of(
+                "failing", new SpaceTime(schedule, diagnosis.failing().record(), failed), diagnosis.story(), source));
         return files(schedule).save(
                 name(test) + ".html", new ReportPage(executions, replay, "../" + SuiteReports.SUMMARY).html());
     }

@@ -12,6 +12,7 @@ import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
@@ -87,7 +88,7 @@ final class TestExecutor implements AutoCloseable {
     Trial search(Order fixed, String focus, NumberedExecution execution, Set<String> shared) {
         if (execution.number() == 0) {
             // Watching the accesses reveals which variables are shared.
-            return run(fixed, focus, StepListener.NONE, world -> world.deviations().watch(place -> {}));
+            return run(fixed, focus, StepListener.NONE, world -> world.deviations().watch());
         }
         Order order = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
         long seed = execution.rng().nextLong();
@@ -114,14 +115,23 @@ final class TestExecutor implements AutoCloseable {
 
     /** Repeats an execution. Ignores deviations whose steps do not occur. */
     Trial replay(Order order, String focus) {
-        return run(order, focus, StepListener.NONE, world -> {});
+        return replay(order, focus, StepListener.NONE);
+    }
+
+    Trial replay(Order order, String focus, StepListener listener) {
+        return run(order, focus, listener, world -> {});
     }
 
     /** Repeats an execution, and records its steps. */
     Recorded record(Order order, String focus) {
-        TestStepRecorder recorder = new TestStepRecorder();
-        Trial trial = run(order, focus, recorder, world -> world.deviations().watch(recorder::reached));
-        return new Recorded(trial, recorder.steps(), recorder.record());
+        ExecutionRecorder recorder = new ExecutionRecorder();
+        return new Recorded(replay(order, focus, recorder), recorder.record());
+    }
+
+    /** Returns the lines of a source file such as {@code CartTest.java}, or none. */
+    List<String> source(String file) {
+        return loaders.stream().map(one -> one.code().source(file)).filter(lines -> !lines.isEmpty()).findFirst()
+                .orElse(List.of());
     }
 
     /**
@@ -142,8 +152,8 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
-    /** An execution with its steps, in the forms that explanations and report pages need. */
-    record Recorded(Trial trial, List<TestStep> steps, ExecutionRecord record) {}
+    /** An execution with its steps. */
+    record Recorded(Trial trial, ExecutionRecord record) {}
 
     /** @param afterBoot called when the process exists, but has not run yet */
     private Trial run(Order order, String focus, StepListener listener, Consumer<World> afterBoot) {
@@ -163,7 +173,7 @@ final class TestExecutor implements AutoCloseable {
             }
             if (history.steps() == stepsBefore + 1) {
                 afterBoot.accept(world);
-                if (listener == StepListener.NONE) {
+                if (!listener.recordsLog()) {
                     history.forget();
                 }
             }
@@ -174,7 +184,7 @@ final class TestExecutor implements AutoCloseable {
         runWithinLimits(() -> coordinator.run(order.seed(), strategy, listener), own, order.seed());
         if (opened == own) {
             program.progress().remark(coordinator.world().port().takeRemarks());
-            program.progress().remark(loader.remarks());
+            program.progress().remark(loader.code().remarks());
         }
         List<Event> chosen = coordinator.world().deviations().chosen();
         return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),

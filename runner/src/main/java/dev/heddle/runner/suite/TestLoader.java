@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgram;
@@ -13,7 +13,6 @@ import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.testing.TestTarget;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -72,8 +71,7 @@ final class TestLoader implements AutoCloseable {
         classes.close();
     }
 
-    /** Returns the remarks on the libraries that have been loaded. */
-    List<Remark> remarks() {
-        return classes.code().remarks();
+    CodeUnderTest code() {
+        return classes.code();
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Header;
@@ -10,6 +11,7 @@ import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -57,6 +59,11 @@ public final class TestSource implements TargetSource {
             @Override
             public List<Bug> bugs() {
                 return List.of();
+            }
+
+            @Override
+            public Optional<CodeUnderTest> code() {
+                return Optional.of(loader.code());
             }
 
             @Override

@@ -13,8 +13,9 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
@@ -25,6 +26,8 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -43,6 +46,8 @@ final class TestSystem implements TargetSystem {
     private final StaticState initial = new StaticState(Region.ofBuild());
     private final SimulatedJvm jvm;
 
+    /** The exceptions that have been noted in this execution. */
+    private final List<Throwable> thrown = new ArrayList<>();
     private SimulatedProcess process;
     private TestProgress progress;
     private Thread main;
@@ -79,7 +84,8 @@ final class TestSystem implements TargetSystem {
         plugin.accept(process, program);
         process.onRefusal(progress::refused);
         process.onDenial(progress::denied);
-        process.onCatch(world.log().recording() ? this::caught : null);
+        process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
+        thrown.clear();
         jvm.becomesConcurrent();
         arm("main", world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));
         armTimeLimit();
@@ -91,8 +97,8 @@ final class TestSystem implements TargetSystem {
             program.run();
         } catch (ProcessEnded | HookError known) {
             throw known;
-        } catch (Throwable thrown) {
-            progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, thrown);
+        } catch (Throwable failure) {
+            progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, failure);
         }
         end(true);
     }
@@ -110,12 +116,17 @@ final class TestSystem implements TargetSystem {
             world.port().remark(race.remark());
         } else {
             progress.raced(race);
+            noteFailure(new DataRace.DataRaceError(race));
         }
     }
 
-    private void caught(Throwable thrown) {
-        progress.caught(thrown);
-        world.log().add(LogLine.CAUGHT, thrown.getClass().getSimpleName(), null);
+    /** Notes the first catch of an exception. A framework reports a failure much later, after cleaning up. */
+    private void noteFailure(Throwable failure) {
+        if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
+            thrown.add(failure);
+            world.log().notes().add(Note.Kind.FAILURE,
+                    SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::place).violation().kind()), "");
+        }
     }
 
     private void end(boolean returned) {
@@ -167,8 +178,10 @@ final class TestSystem implements TargetSystem {
         } else if (interrupted) {
             end(false);
         } else {
-            progress.hangs(whereMainWaits(
-                    "the test hangs: it still waits after " + PATIENCE_MINUTES + " minutes of virtual time"));
+            Throwable where = whereMainWaits(
+                    "the test hangs: it still waits after " + PATIENCE_MINUTES + " minutes of virtual time");
+            progress.hangs(where);
+            noteFailure(where);
             interrupted = true;
             sinceNanos = world.nowNanos();
             armTimeLimit();

@@ -10,6 +10,7 @@ import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
@@ -82,6 +83,9 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--no-minimize", description = "Do not minimize finds.")
     private boolean noMinimize;
 
+    @Option(names = "--explore", description = "Search at length for a shorter schedule, as 'minimize' does.")
+    private boolean explore;
+
     @Option(
             names = "--minimize-time",
             paramLabel = "DUR",
@@ -111,13 +115,15 @@ final class FuzzCommand extends Subcommand {
         output().seed(header.seed(), search.seedGiven());
         try (ResolvedTarget resolved = environment().open(header, configuration)) {
             CampaignOptions options = options(resolved);
-            long minimizeNanos = DurationOption.nanos("--minimize-time", minimizeTime);
+            MinimizerOptions limits = new MinimizerOptions(options.jobs(),
+                    explore ? MinimizerOptions.LONG_REPLAYS : MinimizerOptions.QUICK_REPLAYS,
+                    DurationOption.nanos("--minimize-time", minimizeTime));
             TerminalListener listener = new TerminalListener(output(), status(), this::tell);
             RunFiles files = RunFiles.below(out, header, listener::note);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
             FuzzRun.Plan plan =
-                    new FuzzRun.Plan(options, coverage, minimizes() ? minimizeNanos : 0, processes, accepted());
+                    new FuzzRun.Plan(options, coverage, minimizes() ? limits : null, processes, accepted());
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run();
@@ -201,7 +207,7 @@ final class FuzzCommand extends Subcommand {
         if (distribution.isPart() && !report.interrupted()) {
             output().remark(distribution.savePart(result, classPath(), files));
         }
-        (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
+        (output().quiet() ? report.essentials() : report.lines(output().verbose())).forEach(output()::line);
         if (campaign != null && result.finds().isEmpty()) {
             output().detail(new CampaignFile(result).pointer(campaign));
         } else if (campaign != null && keepGoing) {

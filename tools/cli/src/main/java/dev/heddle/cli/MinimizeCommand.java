@@ -53,7 +53,7 @@ final class MinimizeCommand extends Subcommand {
     @Override
     public Integer call() {
         MinimizerOptions options = new MinimizerOptions(
-                jobs.count(), MinimizerOptions.DEFAULT_REPLAYS, DurationOption.nanos("--time", time));
+                jobs.count(), MinimizerOptions.LONG_REPLAYS, DurationOption.nanos("--time", time));
         Schedule schedule = checks.read(file).schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
@@ -70,7 +70,7 @@ final class MinimizeCommand extends Subcommand {
             Path page = !result.replayable() || environment().interrupts().requested()
                     ? null
                     : new ReportFile(context, resolved, files, null)
-                            .write(ReportFile.NAME, schedule, Path.of(file), result);
+                            .write(ReportFile.NAME, schedule, Path.of(file), result, result.story());
             return report(result, page);
         } catch (UsageException e) {
             throw e.about(file);
@@ -83,7 +83,7 @@ final class MinimizeCommand extends Subcommand {
 
     private int report(MinimizedFind result, Path page) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
-        output().paragraph(new MinimizeReport(result).lines());
+        output().paragraph(new MinimizeReport(result).lines(output().verbose()));
         if (page != null) {
             output().detail("see it in " + page);
         }
@@ -101,6 +101,7 @@ final class MinimizeCommand extends Subcommand {
         return JsonParts.result(exit, report.message())
                 .put("schedule", file)
                 .put("violation", minimized == null ? null : JsonParts.violation(minimized.execution().violation()))
+                .put("story", result.story().lines())
                 .put("rejected", report.rejection())
                 .put("found",
                         minimized == null ? null : JsonParts.size(minimized.start().schedule()).put("schedule", file))

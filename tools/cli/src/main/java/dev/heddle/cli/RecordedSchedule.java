@@ -27,7 +27,7 @@ record RecordedSchedule(RecordedExecution execution, ReplayVerdict verdict) {
         String name = Path.of(source.name()).getFileName().toString().replaceFirst("\\.schedule$", "");
         try (ResolvedTarget target = environment.open(source.schedule().header(), classPath)) {
             environment.status().begins("replaying " + name + (reruns == 0 ? "" : " and its variants"));
-            RecordedReplay replay = source.followed(() -> RecordedReplay.of(name, source.schedule(), target));
+            RecordedReplay replay = source.followed(() -> RecordedReplay.of(name, source.schedule(), target, null));
             return new RecordedSchedule((reruns == 0 ? replay : replay.withOdds(target, reruns)).execution(),
                     ReplayVerdict.of(source, replay.result()));
         } catch (UsageException e) {

@@ -9,6 +9,8 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.minimizer.engine.TraceFormatter;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
@@ -59,6 +61,9 @@ final class ReplayCommand extends Subcommand {
     @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
     private String trace;
 
+    @Option(names = "--no-story", description = "Do not explain a violation, which takes further replays.")
+    private boolean noStory;
+
     @Option(names = "--as-test", hidden = true, description = "Judge each schedule as a test case.")
     private boolean asTest;
 
@@ -88,6 +93,8 @@ final class ReplayCommand extends Subcommand {
         }
         ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
         output().result(JsonParts.result(deciding.exit(), deciding.message())
+                .put("story", deciding.story().lines())
+                .put("notCovered", deciding.result() == null ? List.of() : deciding.result().caveats().notCovered())
                 .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList()));
         return deciding.exit();
     }
@@ -135,13 +142,14 @@ final class ReplayCommand extends Subcommand {
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
+            Story story = noStory ? Story.NONE : result.story(resolved);
             if (trace != null && result.record() != null) {
-                writeTrace(replay.trace(result, resolved));
+                writeTrace(TraceFormatter.text(header, story.lines(), result.record()));
             }
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
                     : null;
-            return difference == null ? ReplayVerdict.of(source, result)
+            return difference == null ? ReplayVerdict.of(source, result).with(story)
                     : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference);
         } catch (UsageException e) {
             throw e.about(file);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
@@ -66,6 +67,7 @@ final class SuiteConclusion {
                 .put("schedule", verdict.files() == null ? null : verdict.files().schedule())
                 .put("report", verdict.files() == null ? null : verdict.files().page())
                 .put("message", verdict.message())
+                .put("story", verdict.files() == null ? List.of() : verdict.details())
                 .put("details", verdict.explanation());
     }
 }

@@ -1,9 +1,12 @@
 package dev.heddle.cli;
 
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.StatusDisplay;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,5 +41,10 @@ record TerminalListener(Output output, StatusDisplay status, Consumer<SavedFind>
     @Override
     public void debug(String message) {
         LOG.debug(message);
+    }
+
+    @Override
+    public void explained(Story story) {
+        Stream.of(List.of(""), story.lines(), List.of("")).flatMap(List::stream).forEach(output::detail);
     }
 }

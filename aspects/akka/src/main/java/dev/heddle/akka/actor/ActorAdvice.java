@@ -13,6 +13,7 @@ import akka.dispatch.TaskInvocation;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.log.Note;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedProcess;
@@ -108,6 +109,9 @@ public final class ActorAdvice {
         ActorHost host = activity == null ? null : host(cell.dispatcher());
         if (host != null) {
             activity.enter(host.mailbox(cell).actor());
+            if (host.port.log().notes().areWanted() && activity.actor().endpoint() != null) {
+                host.port.log().notes().add(Note.Kind.ACTOR, "", activity.actor().endpoint().name());
+            }
         }
     }
 

@@ -7,6 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import scala.Tuple2;
 import scala.collection.Iterator;
 import scala.collection.Map;
@@ -116,5 +118,32 @@ public final class ClusterView implements ProcessView {
         if (!runs.isEmpty()) {
             field.accept("runs", runs);
         }
+    }
+
+    @Override
+    public String describeChange(String field, List<String> removed, List<String> added) {
+        Stream<String> clauses = switch (field) {
+            case "resolver" -> Stream.ofNullable(downing).map(DowningDecision::words);
+            case "runs" -> Stream.concat(removed.stream().map("stops the "::concat),
+                    added.stream().map("starts the "::concat));
+            default -> Stream.concat(
+                    added.stream().map(member -> "sees " + nameOf(member) + " as " + news(member, removed)),
+                    removed.stream().map(ClusterView::nameOf)
+                            .filter(name -> added.stream().map(ClusterView::nameOf).noneMatch(name::equals))
+                            .map(name -> "removes " + name + " from its cluster"));
+        };
+        return clauses.collect(Collectors.joining(", "));
+    }
+
+    /** @param member a text such as {@code n1 Up unreachable} */
+    private static String nameOf(String member) {
+        return member.split(" ")[0];
+    }
+
+    private static String news(String member, List<String> before) {
+        if (before.contains(member + " unreachable")) {
+            return "reachable again";
+        }
+        return before.contains(member.replace(" unreachable", "")) ? "unreachable" : member.split(" ")[1];
     }
 }

@@ -14,4 +14,9 @@ public record DowningDecision(String decision, List<String> removed, List<String
     public String toString() {
         return decision + " " + removed;
     }
+
+    String words() {
+        return "lets its split-brain resolver down " + (removed.isEmpty() ? "no node" : String.join(", ", removed))
+                + " (" + decision + ")";
+    }
 }

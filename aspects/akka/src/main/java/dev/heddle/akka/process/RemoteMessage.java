@@ -52,4 +52,9 @@ final class RemoteMessage extends Message {
         String byClass = Texts.kind(content.message);
         return byClass == null ? super.kind() : byClass;
     }
+
+    @Override
+    public boolean isProtocol() {
+        return state == null;
+    }
 }

@@ -5,14 +5,14 @@ import akka.actor.ActorRefWithCell;
 import akka.actor.ActorSystem;
 import akka.actor.Cell;
 import akka.actor.StopChild;
-import akka.actor.Terminated;
+import akka.dispatch.Dispatcher;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.cluster.RemotingSettings;
-import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The actor systems of one process of tests. They keep their own configuration, loggers and plugins. */
 public final class TestHost extends RemotingHost {
@@ -144,34 +143,22 @@ public final class TestHost extends RemotingHost {
                 : SimulatedJvm.withoutEffect(() -> texts().state(message));
     }
 
-    /** Adds sends to the log, with their source lines, because the explanation of a failure consists of them. */
+    /** Notes the sends that the engine does not see: to probes, to actors that have not started, and of stops. */
     @Override
     protected void sends(Cell receiver, Object message) {
+        StepNotes notes = port.log().notes();
+        if (!notes.areWanted()) {
+            return;
+        }
         if (message instanceof StopChild stop && stop.child() instanceof ActorRefWithCell child) {
             sends(child.underlying(), new Terminate());
-        } else if (port.log().recording()
+        } else if (message instanceof Terminate && !program.place(new Throwable().getStackTrace()).isEmpty()) {
+            notes.add(Note.Kind.ACTION, "stops " + name(receiver), name(receiver));
+        } else if (!(message instanceof SystemMessage)
+                && !(receiver instanceof ActorCell cell && cell.dispatcher() instanceof Dispatcher)
                 && (pathOf(receiver).startsWith(USER) || pathOf(receiver).startsWith(PROBE))) {
-            String action = SimulatedJvm.withoutEffect(() -> action(receiver, message));
-            if (action != null) {
-                port.log().add(LogLine.ACTION, action, null);
-            }
+            String text = SimulatedJvm.withoutEffect(() -> texts().text(snapshot(message)));
+            notes.add(Note.Kind.ACTION, "sends " + text + " to " + name(receiver), name(receiver));
         }
-    }
-
-    /** Returns the words for a send, or null if it is only a detail of how Akka works. */
-    private String action(Cell receiver, Object message) {
-        StackTraceElement[] stack = new Throwable().getStackTrace();
-        String place = program.place(stack);
-        if (Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("replaceWith"))) {
-            // The temporary cell of an actor hands over messages that were reported when they were sent.
-            return null;
-        } else if (message instanceof SystemMessage) {
-            boolean stops = message instanceof Terminate && !place.isEmpty();
-            return stops ? "stops " + name(receiver) + LogLine.AT + place : null;
-        } else if (place.isEmpty() && Texts.isInternal(message) && !(message instanceof Terminated)
-                && !pathOf(receiver).startsWith(PROBE)) {
-            return null;
-        }
-        return "sends " + texts().text(snapshot(message)) + " to " + name(receiver) + LogLine.AT + place;
     }
 }

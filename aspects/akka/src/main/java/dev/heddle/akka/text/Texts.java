@@ -77,6 +77,11 @@ public final class Texts {
         return message.getClass().getName().startsWith("akka.") && !"ShardingEnvelope".equals(kind(message));
     }
 
+    /** Returns true for a message of the application, even in one of Akka's wrappers. */
+    public static boolean isOwn(Object payload) {
+        return payload != null && !isInternal(PersistenceMessages.withoutEnvelope(Wrapping.sent(payload)));
+    }
+
     /** Returns the text of a snapshot. */
     public String text(Object state) {
         if (state instanceof CustomText known) {

@@ -37,6 +37,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("virtualTime", virtualTime())
                 .put("endedBy", endedBy())
                 .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
+                .put("story", primary == null ? List.of() : primary.story().lines())
                 .put("rejected", primary == null ? null : rejected(primary))
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
@@ -109,7 +110,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Returns the summary that is printed after the finds. */
-    public List<String> lines() {
+    public List<String> lines(boolean verbose) {
         List<String> lines = new ArrayList<>();
         if (interrupted) {
             lines.add("interrupted; what was found so far is saved");
@@ -129,7 +130,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.addAll(CoverageReport.of(result).lines());
         }
         result.finds().stream().filter(find -> find.minimized() != null)
-                .forEach(find -> lines.addAll(minimizedLines(find)));
+                .forEach(find -> lines.addAll(minimizedLines(find, verbose)));
         lines.addAll(causes());
         if (result.report() != null) {
             lines.add("see it in " + text(result.report()));
@@ -140,7 +141,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     /** Returns the lines that are printed with {@code --quiet}. */
     public List<String> essentials() {
         if (result.finds().isEmpty()) {
-            return lines();
+            return lines(false);
         }
         return result.finds().stream()
                 .filter(find -> find.error() == null)
@@ -210,8 +211,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Describes a minimized find. Names its file unless it is the primary find. */
-    private List<String> minimizedLines(SavedFind find) {
-        List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
+    private List<String> minimizedLines(SavedFind find, boolean verbose) {
+        List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines(verbose));
         if (find != result.primary().orElse(null)) {
             lines.set(0, find.schedule().getFileName() + " " + lines.get(0));
         }
@@ -238,7 +239,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     private List<Json> violations() {
         return result.finds().stream()
                 .filter(find -> find.violation() != null)
-                .map(find -> found(find, JsonParts.violation(find.violation())).put("minimized", minimized(find)))
+                .map(find -> found(find, JsonParts.violation(find.violation())).put("minimized", minimized(find))
+                        .put("story", find.story().lines()))
                 .toList();
     }
 

@@ -78,7 +78,8 @@ public record MinimizeReport(MinimizedFind result) {
         };
     }
 
-    public List<String> lines() {
+    /** @param verbose true to add the table of the passes */
+    public List<String> lines(boolean verbose) {
         List<String> lines = new ArrayList<>();
         if (result.minimized() == null) {
             lines.add("not minimized: " + message()
@@ -89,7 +90,7 @@ public record MinimizeReport(MinimizedFind result) {
             return lines;
         }
         lines.add(headline());
-        lines.addAll(table());
+        lines.addAll(verbose ? table() : List.of());
         if (result.verification().failed()) {
             lines.add("  DOES NOT REPEAT: " + message() + ":");
             result.verification().output().lines().forEach(line -> lines.add("    " + line));

@@ -3,6 +3,7 @@ package dev.heddle.cli.report;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.process.ExitCode;
@@ -20,7 +21,8 @@ import java.util.Locale;
  * @param exit the exit code
  * @param message a one-line summary
  */
-public record ReplayVerdict(String file, ScheduleFile source, Replay.Result result, int exit, String message) {
+public record ReplayVerdict(
+        String file, ScheduleFile source, Replay.Result result, int exit, String message, Story story) {
     private static final int MAX_SKIPPED_SHOWN = 12;
 
     /** Compares a replay with the recorded violation. */
@@ -61,18 +63,22 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
 
     /** Returns the result of a replay that the caller has judged. */
     public static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
-        return new ReplayVerdict(source.name(), source, result, exit, message);
+        return new ReplayVerdict(source.name(), source, result, exit, message, Story.NONE);
     }
 
     /** Returns the result for a target that did something uncontrolled before the replay began. */
     public static ReplayVerdict rejected(String file, UncontrolledBehavior uncontrolled) {
         return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
-                ExitCode.REJECTED, uncontrolled.what());
+                ExitCode.REJECTED, uncontrolled.what(), Story.NONE);
     }
 
     /** Returns the result for a schedule that could not be replayed. */
     public static ReplayVerdict failed(String file, int exit, String message) {
-        return new ReplayVerdict(file, null, null, exit, message);
+        return new ReplayVerdict(file, null, null, exit, message, Story.NONE);
+    }
+
+    public ReplayVerdict with(Story told) {
+        return new ReplayVerdict(file, source, result, exit, message, told);
     }
 
     public String outcome() {
@@ -89,6 +95,7 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
                 .put("message", message)
                 .put("expected", expected.isEmpty() ? null : expected)
                 .put("violation", violation())
+                .put("story", story.lines())
                 .put("divergence", outcome instanceof Outcome.Diverged d
                         ? new DivergenceReport(source, d.divergence()).json()
                         : null)
@@ -135,6 +142,7 @@ public record ReplayVerdict(String file, ScheduleFile source, Replay.Result resu
             lines.addAll(suspects("possible causes"));
         }
         lines.addAll(skippedLines());
+        story.lines().stream().skip(1).forEach(lines::add);
         return lines;
     }
 

@@ -1,0 +1,46 @@
+package dev.heddle.akka.aspects;
+
+import com.typesafe.config.ConfigValue;
+import dev.heddle.akka.actor.StoryAdvice;
+import dev.heddle.loading.Advises;
+
+/** Advice that only stories need: on the places where a message ends, and on the settings of timeouts. */
+public aspect Noting {
+    @Advises(value = "akka.event.SubchannelClassification", method = "publish", optional = true)
+    before(Object event) : execution(void akka.event.SubchannelClassification.publish(Object))
+            && within(akka.event.SubchannelClassification) && args(event) {
+        StoryAdvice.publishes(event);
+    }
+
+    @Advises(value = "akka.pattern.PromiseActorRef", method = "$bang", optional = true)
+    before(Object message) : execution(void akka.pattern.PromiseActorRef.$bang(Object, *)) && args(message, *) {
+        StoryAdvice.replies(message);
+    }
+
+    @Advises(value = "akka.actor.StashSupport", method = "stash", optional = true)
+    before() : execution(void akka.actor.StashSupport.stash()) && within(akka.actor.StashSupport) {
+        StoryAdvice.does("stashes the message");
+    }
+
+    @Advises(value = "akka.actor.typed.internal.StashBufferImpl", method = "stash", optional = true)
+    before() : execution(* akka.actor.typed..StashBufferImpl.stash(*)) {
+        StoryAdvice.does("stashes the message");
+    }
+
+    @Advises(value = "akka.actor.dungeon.FaultHandling", method = "terminate", optional = true)
+    before() : execution(void akka.actor.dungeon.FaultHandling.terminate())
+            && within(akka.actor.dungeon.FaultHandling) {
+        StoryAdvice.does("stops");
+    }
+
+    /** A stage asks its strategy for a level each time that it is about to drop an element. */
+    @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
+    before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {
+        StoryAdvice.overflows(strategy);
+    }
+
+    @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "find", optional = true)
+    Object around(String path) : execution(* com.typesafe.config.impl.SimpleConfig.find(String, *)) && args(path, *) {
+        return StoryAdvice.reads(path, (ConfigValue) proceed(path));
+    }
+}

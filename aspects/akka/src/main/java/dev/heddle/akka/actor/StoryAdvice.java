@@ -1,0 +1,103 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.AllDeadLetters;
+import akka.actor.Dropped;
+import akka.actor.UnhandledMessage;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jvm.SimulatedJvm;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The methods that the advice for stories calls. They do nothing unless an execution is being explained. */
+public final class StoryAdvice {
+    private static final Pattern DURATION =
+            Pattern.compile("\\d+(\\.\\d+)? ?(ms|millis|(milli)?seconds?|s|m|minutes?|h|hours?)");
+
+    private StoryAdvice() {}
+
+    private static boolean isWanted() {
+        return StepNotes.current() != null && ActorHost.current() != null;
+    }
+
+    private static void note(Note.Kind kind, Function<Texts, String> words) {
+        Texts texts = ActorHost.current().texts();
+        StepNotes.note(kind, () -> SimulatedJvm.withoutEffect(() -> words.apply(texts)));
+    }
+
+    /** Called before an event is published, which may be the report of a lost message. */
+    public static void publishes(Object event) {
+        if (event instanceof AllDeadLetters dead && isWanted() && Texts.isOwn(dead.message())) {
+            note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(dead.message())),
+                    texts.normalise(String.valueOf(dead.recipient()))));
+        }
+    }
+
+    private static String describe(AllDeadLetters dead, String message, String receiver) {
+        if (dead instanceof UnhandledMessage) {
+            return "has no handler for " + message;
+        } else if (dead instanceof Dropped dropped) {
+            return "drops " + message + " (" + dropped.reason() + ")";
+        }
+        return receiver.endsWith("deadLetters")
+                ? "sends " + message + " to dead letters"
+                : "loses " + message + " as a dead letter to " + receiver;
+    }
+
+    /** Called before an ask gets its reply. */
+    public static void replies(Object message) {
+        if (message != null && isWanted()
+                && (!Texts.isInternal(message) || message.getClass().getName().contains(".Status"))) {
+            note(Note.Kind.ACTION, texts -> "replies " + texts.text(texts.state(message)));
+        }
+    }
+
+    /** Called when the running actor does something that matters only if the actor belongs to the application. */
+    public static void does(String deed) {
+        if (isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication()) {
+            StepNotes.note(Note.Kind.ACTION, () -> deed);
+        }
+    }
+
+    /** Called when the buffer of a stream is full, and drops elements. */
+    public static void overflows(Object strategy) {
+        StepNotes.note(Note.Kind.LOSS,
+                () -> "drops an element, because the buffer of a stream is full (" + Texts.kind(strategy) + ")");
+    }
+
+    /** Notes the read of a duration. Returns the value that the reader gets, which is longer if the story tests it. */
+    public static ConfigValue reads(String path, ConfigValue value) {
+        if (value.valueType() != ConfigValueType.STRING || !isWanted()
+                || !DURATION.matcher((String) value.unwrapped()).matches()) {
+            return value;
+        }
+        StepNotes notes = StepNotes.current();
+        ActorSystemImpl system = ActorHost.current().system();
+        return SimulatedJvm.withoutEffect(() -> {
+            long nanos = value.atKey("value").getDuration("value").toNanos();
+            String name = Stream.ofNullable(system == null ? null : system.settings())
+                    .flatMap(settings -> paths(settings.config().root(), value)).map(full -> full.substring(1))
+                    .filter(full -> full.endsWith(path)).sorted().findFirst().orElse(path);
+            boolean isDefault = value.origin().description().contains("reference.conf");
+            notes.add(isDefault ? Note.Kind.DEFAULT_SETTING : Note.Kind.SETTING, Long.toString(nanos), name);
+            return notes.isProlonged(name)
+                    ? ConfigValueFactory.fromAnyRef(nanos * StepNotes.PROLONGATION / 1_000_000 + " ms")
+                    : value;
+        });
+    }
+
+    /** Returns the paths of a value, each with a leading dot. Most readers know only the last part of the path. */
+    private static Stream<String> paths(ConfigValue within, ConfigValue value) {
+        if (!(within instanceof ConfigObject object)) {
+            return Stream.ofNullable(within == value ? "" : null);
+        }
+        return object.keySet().stream().flatMap(key -> paths(object.get(key), value).map(rest -> "." + key + rest));
+    }
+}

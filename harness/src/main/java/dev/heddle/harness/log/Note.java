@@ -1,0 +1,56 @@
+package dev.heddle.harness.log;
+
+/**
+ * A fact about a step that only its story needs. Taking notes is slow, so searches and traces do without them.
+ *
+ * @param text a clause without its subject, such as {@code closes its connection with n2}, unless the kind says
+ *     otherwise
+ * @param about the thing that the note is about, as the kind defines it, or an empty text
+ */
+public record Note(Kind kind, String text, String about, Site site) {
+    /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
+    public enum Kind {
+        /** A message or data that is lost. */
+        LOSS,
+        /** A change of a value that a node shows, or that a property reads. The note is about the value's name. */
+        CHANGE,
+        /** A deed that is worth telling even if a library does it, such as closing a connection. */
+        EVENT,
+        /** Any other deed. The note is about the file or actor that it concerns, if there is one. */
+        ACTION,
+        /** An access to the variable that the note is about. */
+        WRITE,
+        READ,
+        /** A new message, timer or task. The text is a timer's delay in nanoseconds. */
+        CREATION,
+        /** A line of the log. The note is about its level. */
+        LOG,
+        WAIT,
+        /** The start of a handler. The note is about its actor. */
+        ACTOR,
+        /** A line of the application that has run. */
+        LINE,
+        /** A read of a duration in the configuration. The text is its nanoseconds, and the note is about its path. */
+        SETTING,
+        /** The same for a duration that has its default value. */
+        DEFAULT_SETTING,
+        /** The origin of an exception that no code has handled. */
+        THROW,
+        /** An exception that may fail a test. The text is the kind of that violation. */
+        FAILURE
+    }
+
+    /**
+     * A place in the application's code.
+     *
+     * @param place the file and the line, such as {@code Cart.java:41}, or an empty text
+     * @param callee the name of the method that the line has called, or an empty text
+     */
+    public record Site(String place, String callee) {
+        public static final Site NONE = new Site("", "");
+    }
+
+    public String place() {
+        return site.place;
+    }
+}

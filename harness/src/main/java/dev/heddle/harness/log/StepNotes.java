@@ -1,0 +1,92 @@
+package dev.heddle.harness.log;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+
+/** The {@linkplain Note notes} on the current step. */
+public final class StepNotes {
+    /** The factor by which a {@linkplain #isProlonged prolonged} setting is longer. */
+    public static final int PROLONGATION = 10;
+
+    /** The number of executions in this JVM that want notes. Each needs to see only its own changes. */
+    private static int takers;
+
+    private final List<Supplier<Note>> notes = new ArrayList<>();
+    private Supplier<Note.Site> sites = () -> Note.Site.NONE;
+    private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
+    private boolean wanted;
+    private String prolonged = "";
+
+    /** Returns the notes of the calling thread's execution, or null if nobody wants them. */
+    public static StepNotes current() {
+        ApplicationLog log = takers == 0 ? null : ApplicationLog.current();
+        return log != null && log.notes().wanted ? log.notes() : null;
+    }
+
+    /** Adds a note to the calling thread's execution, if anybody wants it. */
+    public static void note(Note.Kind kind, Supplier<String> text) {
+        StepNotes notes = current();
+        if (notes != null) {
+            notes.add(kind, text.get(), "");
+        }
+    }
+
+    /** Called at each branch of the application, which the flags of its class and an index identify. */
+    public static void branch(boolean[] flags, int probe) {
+        if (takers != 0 && current() != null) {
+            current().branches.accept(flags, probe);
+        }
+    }
+
+    public void onBranch(ObjIntConsumer<boolean[]> listener) {
+        branches = listener;
+    }
+
+    /** Sets the function that finds the application's innermost line on the calling thread. */
+    public void locateBy(Supplier<Note.Site> function) {
+        sites = function;
+    }
+
+    /** @param setting the path of a duration in the configuration that is to be longer, or an empty text */
+    public void begin(boolean areWanted, String setting) {
+        if (wanted != areWanted) {
+            synchronized (StepNotes.class) {
+                takers += areWanted ? 1 : -1;
+            }
+        }
+        wanted = areWanted;
+        prolonged = setting;
+        notes.clear();
+    }
+
+    public boolean areWanted() {
+        return wanted;
+    }
+
+    /** Returns true if this execution tests whether a setting matters, by making it longer. */
+    public boolean isProlonged(String setting) {
+        return prolonged.equals(setting);
+    }
+
+    /** Adds a note at the line that the calling thread runs, if notes are wanted. */
+    public void add(Note.Kind kind, String text, String about) {
+        if (wanted) {
+            Note note = new Note(kind, text, about, sites.get());
+            notes.add(() -> note);
+        }
+    }
+
+    /** Adds a note whose text is known only at the end of the step. */
+    public void addLazily(Supplier<Note> note) {
+        notes.add(note);
+    }
+
+    /** Returns and forgets the notes of the step that has ended. */
+    public List<Note> take() {
+        List<Note> taken = List.copyOf(notes).stream().map(Supplier::get).toList();
+        notes.clear();
+        return taken;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.heddle.jvm.race;
+
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.ObjectText;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Turns the application's accesses to memory into notes, by which a story traces a value back to its writer. */
+public final class AccessNotes {
+    private static final int MAX_PER_STEP = 5_000;
+    /** The number of recently used objects that are told apart for each variable. */
+    private static final int MAX_OBJECTS = 100;
+
+    private final StepNotes notes;
+    private final LongSupplier steps;
+    /** Lists, because asking for an identity hash would change the execution. */
+    private final Map<String, List<Numbered>> objects = new HashMap<>();
+    private final Set<String> noted = new HashSet<>();
+    /** The places of the branches of each class, as far as they have been reached. */
+    private final Map<boolean[], String[]> branches = new HashMap<>();
+    private int calls;
+    private int count;
+    private long step;
+
+    private record Numbered(Object object, int number) {}
+
+    /** @param steps returns a number that changes with each step */
+    public AccessNotes(StepNotes notes, LongSupplier steps) {
+        this.notes = notes;
+        this.steps = steps;
+    }
+
+    /** Releases the objects of the application. */
+    public void clear() {
+        objects.clear();
+    }
+
+    /** Returns true if the current step has made any access or operation. */
+    public boolean hasAny() {
+        return step == steps.getAsLong();
+    }
+
+    /** Counts an access or an operation. Returns false once the step has had so many that it must be computing. */
+    public boolean admits() {
+        if (!hasAny()) {
+            step = steps.getAsLong();
+            noted.clear();
+            calls = 0;
+        }
+        return calls < MAX_PER_STEP && ++calls > 0;
+    }
+
+    /** @param place finds the place of the branch, which is slow */
+    public void branch(boolean[] flags, int probe, Supplier<String> place) {
+        String[] places = branches.computeIfAbsent(flags, any -> new String[flags.length]);
+        places[probe] = Objects.requireNonNullElseGet(places[probe], place);
+        operation(places[probe]);
+    }
+
+    /** Notes an operation whose memory is unknown. */
+    public void operation(String place) {
+        if (place.contains(":") && noted.add(place)) {
+            notes.addLazily(() -> new Note(Note.Kind.LINE, "", "", new Note.Site(place, "")));
+        }
+    }
+
+    /** Notes the first read and the first write of a variable in a step. Must be called before the access. */
+    public void access(Access access, String variable, boolean writes, String place) {
+        String about = variable + "#" + number(variable, access.target());
+        if (noted.add(about + writes)) {
+            Note.Site site = new Note.Site(place, "");
+            Note read = writes ? null : new Note(Note.Kind.READ, words(access), about, site);
+            notes.addLazily(() -> writes ? new Note(Note.Kind.WRITE, words(access), about, site) : read);
+        }
+    }
+
+    private int number(String variable, Object object) {
+        List<Numbered> recent = objects.computeIfAbsent(variable, any -> new ArrayList<>());
+        int index = recent.size() - 1;
+        while (index >= 0 && recent.get(index).object != object) {
+            index--;
+        }
+        Numbered known = index < 0 ? new Numbered(object, count++) : recent.remove(index);
+        recent.add(known);
+        if (recent.size() > MAX_OBJECTS) {
+            recent.remove(0);
+        }
+        return known.number;
+    }
+
+    private static String words(Access access) {
+        if (access instanceof Access.OfCall call) {
+            return call.action().replace(" it", "") + text(call.key()).map("(%s)"::formatted).orElse("")
+                    + (call.action().startsWith("calls") ? " on " : " ") + call.subject();
+        } else if (access instanceof Access.OfElement element) {
+            return words(element.writes(), "element " + element.index() + " of an array",
+                    element.index() < 0 || element.index() >= Array.getLength(element.target())
+                            ? null
+                            : Array.get(element.target(), element.index()));
+        }
+        Access.OfField field = (Access.OfField) access;
+        return words(field.writes(), field.name().replaceAll(".*(\\.|\\$\\$)", ""), valueOf(field));
+    }
+
+    private static String words(boolean writes, String name, Object value) {
+        return text(value).map(text -> writes ? "sets " + name + " to " + text : "reads " + name + " = " + text)
+                .orElse((writes ? "sets " : "reads ") + name);
+    }
+
+    /** Returns the value of a field, or null if it is unknown. The value null is returned as its class. */
+    private static Object valueOf(Access.OfField access) {
+        Class<?> type = access.target() == null || access.target() instanceof Enum ? null : access.target().getClass();
+        while (type != null && !access.name().startsWith(type.getName().replace('.', '/') + ".")) {
+            type = type.getSuperclass();
+        }
+        try {
+            Field field = type == null ? null : type.getDeclaredField(access.name().replaceAll(".*\\.", ""));
+            return field == null || !field.trySetAccessible()
+                    ? null
+                    : Objects.requireNonNullElse(field.get(access.target()), Void.class);
+        } catch (ReflectiveOperationException | LinkageError unreadable) {
+            return null;
+        }
+    }
+
+    /** Returns the text of a value that can be shown without running any code of the application. */
+    private static Optional<String> text(Object value) {
+        if (value instanceof String string) {
+            return Optional.of('"' + Excerpt.ofValue(string) + '"');
+        } else if (value instanceof Enum<?> constant) {
+            return Optional.of(constant.name());
+        }
+        boolean plain = value instanceof Boolean || value instanceof Number && value.getClass().getModule().isNamed();
+        return Optional.ofNullable(value == Void.class ? "null" : plain ? ObjectText.of(value) : null);
+    }
+}

@@ -1,0 +1,246 @@
+package dev.heddle.minimizer.explanation;
+
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.ExecutionRecorder;
+import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.World;
+import dev.heddle.minimizer.EventShape;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
+public final class AnnotatedExecution implements StepListener {
+    private static final int ROUTINE = 4;
+
+    private final ExecutionRecorder recorder = new ExecutionRecorder();
+    private final Monitor monitor;
+    private final List<List<Note>> notes = new ArrayList<>();
+    private final List<StepId> ids = new ArrayList<>();
+    private final Map<String, String> readings = new HashMap<>();
+    private final Map<Event, Creation> origins = new HashMap<>();
+    /** The steps of the commands that have no answer so far, by their operations. */
+    private final Map<Integer, Integer> unanswered = new TreeMap<>();
+    /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
+    private final Map<String, Integer> actions = new HashMap<>();
+    private int clientEvents;
+    private ExecutionRecord record;
+
+    /**
+     * The creation of a message, timer or task.
+     *
+     * @param delayNanos the delay of a timer, or else 0
+     */
+    record Creation(int step, Note.Site site, long delayNanos, Pending created) {
+        static final Creation NONE = new Creation(-1, Note.Site.NONE, 0, null);
+
+        boolean periodic() {
+            return created instanceof Timer timer && timer.isPeriodic();
+        }
+
+        /** Returns true for an exchange with a database or a service. */
+        boolean external() {
+            return created instanceof Task task && task.isServiceExchange();
+        }
+
+        boolean protocol() {
+            return created != null && created.isProtocol();
+        }
+    }
+
+    /** @param monitor a monitor of the violated property that is used for nothing else */
+    AnnotatedExecution(Monitor monitor) {
+        this.monitor = monitor;
+    }
+
+    @Override
+    public boolean recordsLog() {
+        return true;
+    }
+
+    @Override
+    public void begins(World world) {
+        world.log().notes().begin(true, "");
+    }
+
+    @Override
+    public void stepped(Action action, World world) {
+        recorder.stepped(action, world);
+        List<Note> own = new ArrayList<>(world.log().notes().take());
+        own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
+        own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.text(), size()));
+        if (world.acted() >= 0) {
+            own.addAll(0, changes(recorder.last().node(), world, own));
+        }
+        while (clientEvents < world.clients().size()) {
+            ClientEvent event = world.clients().get(clientEvents++);
+            unanswered.compute(event.operation(), (key, old) -> event instanceof ClientEvent.Invoked ? size() : null);
+        }
+        if (world.cluster().failure() != null) {
+            Stream.of(world.cluster().failure().cause().getStackTrace())
+                    .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0)
+                    .limit(1).forEach(frame -> own.add(new Note(Kind.THROW, "", "",
+                            new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), ""))));
+        }
+        ids.add(action instanceof Pending pending ? pending.id() : null);
+        notes.add(own);
+    }
+
+    private void addOrigin(Note creation, World world) {
+        Pending created = world.history().created().get(Integer.parseInt(creation.about()));
+        Integer sent = actions.remove("sends " + created.text() + " to " + Sentences.name(created.receiver().name()));
+        origins.put(created.toEvent(), new Creation(sent == null ? size() : sent, creation.site(),
+                created instanceof Timer ? Long.parseLong(creation.text()) : 0, created));
+    }
+
+    /** Returns the changes of a node's fields, and of the values that the property reads. */
+    private List<Note> changes(NodeChange node, World world, List<Note> others) {
+        NodeView view = world.cluster().view(world.acted());
+        List<Note> changes = new ArrayList<>();
+        if (view != null && node.before() != null) {
+            node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
+        }
+        monitor.readings(world.cluster()).forEach((name, value) -> {
+            String before = readings.put(name, value);
+            if (before != null && !before.equals(value)
+                    && node.fields().stream().noneMatch(field -> String.valueOf(field.after()).contains(value))) {
+                changes.add(ChangeWords.note(new NodeChange.FieldChange(name, before, value), field -> {}, others));
+            }
+        });
+        changes.removeIf(change -> change.text().isEmpty());
+        return changes;
+    }
+
+    /** Returns the plain record. The execution must have ended. */
+    public ExecutionRecord record() {
+        record = record == null ? recorder.record() : record;
+        return record;
+    }
+
+    int size() {
+        return notes.size();
+    }
+
+    StepRecord step(int step) {
+        return record().steps().get(step);
+    }
+
+    Event event(int step) {
+        return step(step).event();
+    }
+
+    /** Returns the last step with an event, or -1. */
+    int indexOf(Event event) {
+        return IntStream.range(0, size()).filter(step -> event(step).equals(event) || step(step).scheduled()
+                .equals(event)).max().orElse(-1);
+    }
+
+    List<Note> notes(int step) {
+        return notes.get(step);
+    }
+
+    Note.Site placeOfThrow(int step) {
+        return notes(step).stream().filter(note -> note.kind() == Kind.THROW).map(Note::site).findFirst()
+                .orElse(Note.Site.NONE);
+    }
+
+    boolean has(int step, Kind kind) {
+        return notes(step).stream().anyMatch(note -> note.kind() == kind);
+    }
+
+    /** Returns the name of a step in the fixed order of tests, or null. */
+    public StepId id(int step) {
+        return ids.get(step);
+    }
+
+    Creation origin(Event event) {
+        return origins.getOrDefault(EventShape.handover(event), Creation.NONE);
+    }
+
+    /** Returns true for a periodic timer, and for a message or timer that occurs again and again. */
+    boolean isRoutine(Event event) {
+        Event again = null;
+        if (event.delivery() instanceof Deliver deliver) {
+            Event.Envelope message = deliver.message();
+            again = new Deliver(new Event.Envelope(message.from(), message.to(), message.text(), ROUTINE));
+        } else if (event.delivery() instanceof Fire fire) {
+            again = new Fire(fire.owner(), fire.timer(), ROUTINE);
+        }
+        return origin(event).periodic() || origins.containsKey(again);
+    }
+
+    /** Returns the step that created the message, timer or task of a step, or -1. */
+    int cause(int step) {
+        return origin(event(step)).step();
+    }
+
+    /** Returns the actor, thread, node or client of a step, as schedules name it, or an empty text. */
+    String owner(int step) {
+        Handover handover = EventShape.handover(event(step));
+        if (handover != null && step(step).node() != null) {
+            // A message from another node is addressed to the node.
+            return notes(step).stream().filter(note -> note.kind() == Kind.ACTOR && handover instanceof Deliver)
+                    .map(Note::about).findFirst().orElse(handover.owner());
+        }
+        return event(step) instanceof Command command ? command.client() : Objects.toString(step(step).nodeName(), "");
+    }
+
+    /** Returns the first step of the pool's task that a step begins, or continues after a preemption. Otherwise -1. */
+    int task(int step) {
+        if (event(step) instanceof Run run && run.resumesAt() != null && cause(step) >= 0) {
+            return task(cause(step));
+        }
+        return event(step) instanceof Run run && run.task().equals(Task.FUTURE) ? step : -1;
+    }
+
+    /** Returns true for a command or a fault. */
+    boolean isIntervention(int step) {
+        Event event = event(step);
+        return event instanceof Event.External && !event.last()
+                && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
+    }
+
+    /** Returns the step of the first command without an answer that a violation names, or -1. */
+    int unanswered(Violation violation) {
+        return unanswered.values().stream().filter(step -> event(step) instanceof Command command
+                && violation.detail().contains(command.text())).findFirst().orElse(-1);
+    }
+
+    /** Returns the step in which a violation occurred. A test goes on after its failure, to clean up. */
+    int end(Violation violation) {
+        return IntStream.range(0, size()).filter(step -> notes(step).stream().anyMatch(note -> fails(note, violation)))
+                .max().orElse(size() - 1);
+    }
+
+    static boolean fails(Note note, Violation violation) {
+        return note.kind() == Kind.FAILURE && note.text().equals(violation.kind());
+    }
+}

@@ -1,0 +1,201 @@
+package dev.heddle.minimizer.explanation;
+
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.ExecutionRecord.Message;
+import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Chooses the things that steps do which a reader cares about, and puts each into a clause. */
+final class Deeds {
+    /** A shorter wait is not worth a word. Libraries poll at this rate. */
+    static final long MOMENT_NANOS = 15_000_000;
+
+    private static final int MAX_LOG_LENGTH = 240;
+    private static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
+
+    private final AnnotatedExecution execution;
+    private final Violation violation;
+    private final int end;
+    private final Outline outline;
+    /** The number of steps that use each variable, and the actors, tasks and threads that use it and write it. */
+    private final Map<String, Set<Integer>> uses = new HashMap<>();
+    private final Map<String, Set<Object>> users = new HashMap<>();
+    private final Set<String> written = new HashSet<>();
+    private final Map<Integer, List<Message>> ended;
+
+    Deeds(AnnotatedExecution execution, Violation violation) {
+        this.execution = execution;
+        this.violation = violation;
+        end = execution.end(violation);
+        outline = new Outline(execution.record());
+        ended = execution.record().messages().stream().collect(Collectors.groupingBy(message -> message.ended() - 1));
+        for (int step = 0; step < execution.size(); step++) {
+            for (Note note : execution.notes(step)) {
+                if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
+                    uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
+                    users.computeIfAbsent(note.about(), any -> new HashSet<>())
+                            .add(execution.task(step) < 0 ? execution.owner(step) : execution.task(step));
+                }
+                if (note.kind() == Kind.WRITE && uses.get(note.about()).size() > 1) {
+                    written.add(note.about());
+                }
+            }
+        }
+    }
+
+    /** Returns true if the application has sent or gets a message, or has set a timer. */
+    boolean isOwn(Handover handover) {
+        return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
+                && !execution.origin(handover).protocol()
+                || handover instanceof Deliver && SENDING.matcher(execution.origin(handover).site().callee()).matches()
+                        && !handover.owner().endsWith("deadLetterListener")
+                || execution.origin(handover).external();
+    }
+
+    /** Returns the deeds of a step in their order, each as a note whose text is the clause. */
+    List<Note> of(int step) {
+        List<Note> deeds = new ArrayList<>();
+        for (Note note : execution.notes(step)) {
+            if (step == end && AnnotatedExecution.fails(note, violation)) {
+                deeds.add(new Note(Kind.LOSS, "fails", "", new Note.Site(note.text().replaceFirst("[^@]*@?", ""), "")));
+                return deeds;
+            }
+            Stream.ofNullable(deed(note, step)).forEach(deeds::add);
+        }
+        StepRecord record = execution.step(step);
+        record.output().answers().forEach(
+                answer -> deeds.add(plain(Kind.CHANGE, "answers " + answer.client() + " with " + answer.text())));
+        Stream.ofNullable(record.output().uncaught()).forEach(thrown -> deeds.add(new Note(Kind.LOSS,
+                "throws " + (step == end ? thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")
+                        : thrown.exception()), "", execution.placeOfThrow(step))));
+        if (execution.isIntervention(step)) {
+            addLosses(step, deeds);
+        }
+        return deeds;
+    }
+
+    private static Note plain(Kind kind, String text) {
+        return new Note(kind, text, "", Note.Site.NONE);
+    }
+
+    private static Note with(Note note, Kind kind, String text) {
+        return new Note(kind, text, note.about(), note.site());
+    }
+
+    private Note deed(Note note, int step) {
+        boolean placed = !note.place().isEmpty();
+        return switch (note.kind()) {
+            case LOSS -> note.about().equals(LogLine.DISK) ? with(note, Kind.LOSS, "so " + note.text()) : note;
+            case CHANGE, EVENT -> note;
+            // The end of a node, an entity or a singleton has its own words.
+            case ACTION -> note.text().equals("stops")
+                    && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE)) ? null : note;
+            case CREATION -> execution.event(step) instanceof Command || execution.owner(step).endsWith(Sentences.JOURNAL)
+                    ? null : creation(note);
+            case WRITE -> isWorthTelling(note, step) ? note : null;
+            case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
+            case LOG -> note.about().matches("DEBUG|TRACE|STACK") ? null : with(note,
+                    note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG, "logs \"" + logged(note.text()) + '"');
+            case WAIT -> !placed || note.text().isEmpty() && endsSoon(step) ? null
+                    : with(note, Kind.WAIT, note.text().isEmpty() ? "waits in " + note.site().callee() : note.text());
+            default -> null;
+        };
+    }
+
+    /** Returns true if the code that waits in a step goes on a moment later. */
+    private boolean endsSoon(int step) {
+        return IntStream.range(step + 1, execution.size())
+                .takeWhile(later -> execution.step(later).nanos() - execution.step(step).nanos() < MOMENT_NANOS)
+                .anyMatch(later -> execution.owner(later).equals(execution.owner(step))
+                        && execution.event(later).line().matches("\\w+ \\S+ (resume|wake-up) ?#\\d+"));
+    }
+
+    /** Returns false for a write that no other step sees, or that the visible state of its actor sums up. */
+    private boolean isWorthTelling(Note write, int step) {
+        NodeChange node = execution.step(step).node();
+        boolean shown = node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
+        return !execution.has(step, Kind.CHANGE)
+                && (users.get(write.about()).size() > 1 || !shown && uses.get(write.about()).size() > 1);
+    }
+
+    /** Returns the first clauses of a log line. */
+    private static String logged(String text) {
+        String line = Sentences.plain(text).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
+        return Excerpt.of(line.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2)[0], MAX_LOG_LENGTH);
+    }
+
+    private Note creation(Note note) {
+        Message message = execution.record().messages().get(Integer.parseInt(note.about()));
+        Handover created = message.delivery();
+        if (created instanceof Run run && run.resumesAt() != null) {
+            return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
+                    : new Note(Kind.EVENT, "is preempted", "", new Note.Site(run.resumesAt(), ""));
+        } else if (created instanceof Deliver deliver) {
+            String receiver = Sentences.name(deliver.owner());
+            boolean lost = message.ended() == message.sent() && !isLocal(deliver);
+            boolean passedOn = execution.origin(created).step() + 1 != message.sent();
+            return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, "sends " + Sentences.brief(deliver.message().text())
+                    + " to " + (deliver.owner().equals(deliver.message().from()) ? "itself" : receiver)
+                    + (lost ? " in vain" : ""), receiver, note.site());
+        } else if (execution.origin(created).external()) {
+            return with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
+        } else if (note.place().isEmpty()) {
+            return null;
+        } else if (created instanceof Fire fire) {
+            boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));
+            return fires && note.site().callee().matches("(start|schedule|set).*") ? with(note, Kind.WAIT,
+                    "sets the timer " + fire.timer() + " to " + Sentences.duration(Long.parseLong(note.text()))) : null;
+        }
+        return !isOwn(created) ? null : switch (((Run) created).task()) {
+            case Task.FUTURE -> with(note, Kind.CREATION, "starts a task");
+            case "start" -> with(note, Kind.CREATION, "starts " + Sentences.name(created.owner()));
+            case Deviations.RESUME -> SENDING.matcher(note.site().callee()).matches() ? null
+                    : with(note, Kind.CREATION, "wakes " + Sentences.name(created.owner()));
+            default -> null;
+        };
+    }
+
+    static boolean isLocal(Deliver deliver) {
+        return Event.nodeOf(deliver.message().from()).equals(deliver.message().receivingNode());
+    }
+
+    /** Adds the messages and records that a fault has destroyed. */
+    private void addLosses(int step, List<Note> deeds) {
+        ended.getOrDefault(step, List.of()).stream().map(Message::delivery)
+                .filter(lost -> isOwn(lost) && !lost.equals(execution.event(step).delivery()))
+                .map(lost -> lost instanceof Deliver deliver ? deliver.message().words(Sentences::brief)
+                        : execution.origin(lost).external() ? '"' + ((Run) lost).task() + '"' : null)
+                .filter(Objects::nonNull).limit(2)
+                .forEach(lost -> deeds.add(plain(Kind.EVENT, "so " + lost + " is lost")));
+        NodeChange node = execution.step(step).node();
+        int records = node == null || node.before() == null || node.after().up() ? 0
+                : node.before().disk().written() - node.after().disk().written();
+        if (records > 0) {
+            deeds.add(plain(Kind.LOSS, "loses " + Quantity.of(records, "record") + " that it had not synced"));
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.heddle.minimizer.explanation;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Tells the story of a violation, for scenarios, clusters and tests alike.
+ *
+ * <p>It records the execution with notes, looks for the {@linkplain NearestPass nearest passing execution}, chooses the
+ * {@linkplain Relevance relevant} steps, and tests the timeouts among them. Each claim about another execution comes
+ * from a replay.
+ */
+public final class Narrator {
+    private static final int MAX_SETTINGS = 4;
+    /** A longer setting would make its test slow. */
+    private static final long MAX_SETTING_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private final Replays replays;
+    private final Schedule schedule;
+    private final Outcome.Violated end;
+    private final AnnotatedExecution execution;
+    private final Sentences failing;
+
+    private Narrator(Replays replays, Schedule schedule, Outcome.Violated end, AnnotatedExecution execution) {
+        this.replays = replays;
+        this.schedule = schedule;
+        this.end = end;
+        this.execution = execution;
+        failing = new Sentences(execution, end.violation());
+    }
+
+    /**
+     * Explains the violation of a schedule. That takes up to about a hundred replays.
+     *
+     * @param withoutBugs replays the target without its seeded bugs; null if it has none
+     */
+    public static Story tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation) {
+        AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
+        return replays.run(schedule, execution) instanceof Outcome.Violated end && end.violation().sameShape(violation)
+                ? new Narrator(replays, schedule, end, execution).story(withoutBugs)
+                : Story.untold(violation, "the violation does not occur while the steps are recorded");
+    }
+
+    private Reruns reruns(Replays of) {
+        return new Reruns(of, schedule.header(), end.violation());
+    }
+
+    private Story story(Replays withoutBugs) {
+        Violation violation = end.violation();
+        Optional<NearestPass.Found> pass =
+                new NearestPass(reruns(replays), schedule.events(), failing, violation).find();
+        FirstDifference difference = withoutBugs == null ? null : FirstDifference.between(failing,
+                reruns(withoutBugs).describe(schedule.events()), String.join(", ", schedule.header().bugs()));
+        Relevance relevance = new Relevance(failing, execution.end(violation));
+        relevance.require(end.liveness() ? -1 : execution.end(violation));
+        relevance.require(difference == null ? -1 : difference.event() - 1);
+        pass.ifPresent(found -> found.decisive().forEach(relevance::require));
+        List<String> ending = new ArrayList<>();
+        if (end.liveness() && execution.unanswered(violation) >= 0) {
+            int last = relevance.follow(execution.unanswered(violation));
+            ending.add("The path of the unanswered command ends in step " + (last + 1) + ".");
+        }
+        relevance.addLandmarks(violation, pass.map(found -> texts(found.passing())).orElse(Set.of()));
+
+        Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
+        decisiveSetting(relevance.choose(Story.MAX_LINES)).ifPresent(ending::add);
+        ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
+                .orElse("No passing execution was found near this one."));
+        Set<Integer> told = relevance.choose(Story.MAX_LINES - 1 - ending.size());
+        return new Story(violation.headline(),
+                tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
+                pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()), ending, difference);
+    }
+
+    private static IntStream tellable(Sentences sentences) {
+        return IntStream.range(0, sentences.execution().size()).filter(step -> sentences.of(step).weight() > 0);
+    }
+
+    private static Set<String> texts(Sentences sentences) {
+        return tellable(sentences).mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
+    }
+
+    /** Returns the steps of a passing execution that the story tells too, and the first that only it has. */
+    private List<Story.Line> counterparts(Sentences passing, Set<Integer> told) {
+        Set<Event> events = told.stream().map(execution::event).collect(Collectors.toCollection(HashSet::new));
+        Set<String> known = texts(failing);
+        IntStream novel = tellable(passing).filter(step -> passing.of(step).weight() == Sentences.OWN
+                && !known.contains(passing.of(step).text())).limit(Story.MAX_LINES / 2);
+        return IntStream.concat(tellable(passing).filter(step -> events.remove(passing.execution().event(step))), novel)
+                .distinct().sorted().mapToObj(step -> passing.line(step, true)).toList();
+    }
+
+    /** Prolongs each duration that the user has set, and each default that equals the delay of a told timer. */
+    private Optional<String> decisiveSetting(Set<Integer> told) {
+        Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
+                .filter(nanos -> nanos > 0).map(Sentences::duration).collect(Collectors.toSet());
+        String words = told.stream().map(step -> failing.of(step).text().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(" "));
+        ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
+                .filter(word -> word.length() > 3 && words.contains(word)).count();
+        Set<String> paths = new HashSet<>();
+        Reruns reruns = reruns(replays);
+        return IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
+                .filter(note -> note.kind() == Kind.SETTING || note.kind() == Kind.DEFAULT_SETTING
+                        && delays.contains(Sentences.duration(Long.parseLong(note.text())))
+                        && mentions.applyAsLong(note) > 1)
+                .filter(setting -> Long.parseLong(setting.text()) <= MAX_SETTING_NANOS && paths.add(setting.about()))
+                .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS).map(setting -> {
+                    long nanos = Long.parseLong(setting.text());
+                    long longer = nanos * StepNotes.PROLONGATION;
+                    return !reruns.pass(schedule.events(), setting.about(), longer) ? null
+                            : "The setting " + setting.about() + " = " + Sentences.duration(nanos) + " matters: with "
+                                    + Sentences.duration(longer) + ", this schedule passes.";
+                }).filter(Objects::nonNull).findFirst();
+    }
+}

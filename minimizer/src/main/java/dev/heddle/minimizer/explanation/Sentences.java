@@ -1,0 +1,286 @@
+package dev.heddle.minimizer.explanation;
+
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.minimizer.EventShape;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Puts the steps of an execution into words. */
+public final class Sentences {
+    /** The weights of a step: one that a reader knows from the application's code, and one of a library. */
+    static final double OWN = 1;
+    static final double MINOR = 0.5;
+    /** The weight of a step that is told only if it decides the outcome. */
+    static final double FAINT = 0.1;
+    static final double SILENT = 0;
+
+    static final String JOURNAL = "/journal";
+
+    /** The time within which a node's changes of one value make one sentence. */
+    private static final long BURST_NANOS = 100_000_000;
+    private static final int MAX_DEEDS = 4;
+    private static final int MAX_RECEIVED_LENGTH = 300;
+    private static final int MAX_SENT_LENGTH = 60;
+    /** Matches the package and the outer classes in the name of a class. */
+    private static final Pattern QUALIFIER = Pattern.compile("\\b([a-z]\\w*\\.){2,}(\\w+\\$)*(?=[A-Z]\\w*[\\[({:])");
+    /** Matches the address of a process. The group is its host. */
+    private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.])[\\w.]+://[\\w-]+@([\\w.-]+):\\d+");
+    /** Matches the part of a name that only says which machinery of a node is at work. */
+    private static final Pattern MACHINERY =
+            Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|\\S*io\\.pinned).*");
+
+    private final AnnotatedExecution execution;
+    private final Deeds deeds;
+    private final List<Sentence> all = new ArrayList<>();
+    /** The number of notes at each place. A rare place says more about a step than a frequent one. */
+    private final Map<String, Long> visits;
+    /** The last step of each node that did nothing but change a value in a library. */
+    private final Map<List<String>, Integer> bursts = new HashMap<>();
+
+    /**
+     * A step in words.
+     *
+     * @param opening the occasion of the step, with its subject
+     * @param deeds all that the step does, even if the text has no room for it
+     */
+    record Sentence(String actor, String opening, String text, String place, double weight, List<Note> deeds) {}
+
+    Sentences(AnnotatedExecution execution, Violation violation) {
+        this.execution = execution;
+        deeds = new Deeds(execution, violation);
+        visits = IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
+                .collect(Collectors.groupingBy(Note::place, Collectors.counting()));
+        IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
+    }
+
+    AnnotatedExecution execution() {
+        return execution;
+    }
+
+    Sentence of(int step) {
+        return all.get(step);
+    }
+
+    Story.Line line(int step, boolean told) {
+        long nanos = execution.step(step).nanos();
+        String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
+        return new Story.Line(step + 1, time, of(step).actor, of(step).text, of(step).place, told);
+    }
+
+    private Sentence describe(int step) {
+        Event event = execution.event(step);
+        List<Note> done = deeds.of(step);
+        String rarest = execution.notes(step).stream().map(Note::place).filter(place -> !place.isEmpty())
+                .min(Comparator.comparing(visits::get)).orElse("");
+        Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
+                : event instanceof Handover own ? own : null;
+        // The reader knows the node whose view or connection has changed, but not the library's actor that did it.
+        boolean ofNode = handover != null && !deeds.isOwn(handover) && (isMachinery(handover)
+                || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol());
+        String actor = ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
+                ? name(Event.nodeOf(execution.owner(step)))
+                : (execution.task(step) < 0 ? "" : "a task of ") + name(execution.owner(step));
+        if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
+            continueBurst(step, actor, done);
+        }
+        String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
+        List<Note> kept = kept(done);
+        String place = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::place)
+                .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
+                        ? execution.origin(handover).site().place() : rarest);
+        String text = plain(join(actor, opening, kept.stream().map(deed -> clause(deed, place)).toList()));
+        return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text, place,
+                weight(step, done, !rarest.isEmpty()), done);
+    }
+
+    private static boolean isMachinery(Handover handover) {
+        return MACHINERY.matcher(handover.owner()).find()
+                || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
+    }
+
+    /** Takes over the deeds of the node's last change of the same value, if that was a moment ago. */
+    private void continueBurst(int step, String node, List<Note> done) {
+        Integer last = bursts.put(List.of(node, done.get(0).about()), step);
+        if (last != null && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
+            done.addAll(0, all.set(last, new Sentence(node, "", "", "", SILENT, List.of())).deeds);
+        }
+    }
+
+    private double weight(int step, List<Note> done, boolean runsApplication) {
+        Event event = execution.event(step);
+        AnnotatedExecution.Creation origin = execution.origin(event);
+        boolean own = EventShape.handover(event) != null && deeds.isOwn(EventShape.handover(event));
+        if (execution.isIntervention(step) || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
+            boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
+            return event instanceof Boot || onlyWarns ? MINOR : OWN;
+        } else if (done.isEmpty() && TestProgram.isTestThread(execution.owner(step)) && execution.task(step) < 0
+                && origin.delayNanos() < Deeds.MOMENT_NANOS) {
+            return runsApplication ? FAINT : SILENT;
+        } else if (event instanceof Deliver) {
+            boolean unusual = origin.protocol() && !execution.isRoutine(event);
+            return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
+        } else if (event instanceof Fire fire) {
+            boolean placed = runsApplication || !origin.site().place().isEmpty();
+            boolean routine = execution.isRoutine(fire) || isMachinery(fire) || fire.timer().matches("wake-up|main");
+            return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
+        } else if (event instanceof Run run) {
+            return origin.external() || runsApplication && !run.task().equals("start") ? OWN
+                    : done.isEmpty() && !runsApplication ? SILENT : MINOR;
+        }
+        return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
+    }
+
+    /** Returns the deeds that fit into a sentence: the most important kinds, and of these the last. */
+    static List<Note> kept(List<Note> done) {
+        List<Note> kept = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        // Of the log, one warning or else one line is enough.
+        Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
+        done.stream().filter(deed -> (!isLog(deed) || deed == logged) && seen.add(deed.text())).forEach(deed -> {
+            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+            String verb = deed.text().replaceFirst("(?s)^(sends .* to |changes |sees ).*", "$1");
+            if (last != null && verb.endsWith(" ") && last.text().startsWith(verb)
+                    && last.text().length() < 2 * MAX_SENT_LENGTH) {
+                kept.set(kept.size() - 1, new Note(last.kind(),
+                        last.text() + ", " + deed.text().substring(verb.length()), "", last.site()));
+            } else {
+                kept.add(deed);
+            }
+        });
+        while (kept.size() > MAX_DEEDS) {
+            kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
+        }
+        return kept;
+    }
+
+    private static boolean isLog(Note deed) {
+        return deed.text().startsWith("logs ");
+    }
+
+    /** Returns a deed with its line. A send in another file than the sentence's is probably in a helper. */
+    private static String clause(Note deed, String place) {
+        String file = place.replaceFirst("\\d+$", "");
+        boolean plain = deed.place().isEmpty() || deed.place().equals(place)
+                || !deed.place().startsWith(file) && deed.text().matches("(?s)(sends|sets the timer) .*");
+        return deed.text() + (plain ? "" : " (" + deed.place().replace(file, file.isEmpty() ? "" : "line ") + ")");
+    }
+
+    private static String join(String actor, String opening, List<String> clauses) {
+        if (clauses.isEmpty()) {
+            return opening.isEmpty() ? actor + " runs" : opening;
+        }
+        List<String> parts = new ArrayList<>(clauses);
+        if (!opening.startsWith(actor + " ") && !parts.get(0).startsWith("so ")) {
+            parts.set(0, actor + " " + parts.get(0));
+        }
+        parts.addAll(0, opening.isEmpty() ? List.of() : List.of(opening));
+        String last = parts.remove(parts.size() - 1);
+        return parts.isEmpty() ? last : String.join(", ", parts) + (last.startsWith("so ") ? ", " : ", and ") + last;
+    }
+
+    /** Returns the words for a command, a fault or another event that no actor handles. */
+    String happening(Event event) {
+        if (event instanceof Command command) {
+            return command.client() + " sends " + command.text() + " to " + command.node();
+        } else if (event instanceof Handover handover) {
+            return Optional.of(occasion(handover, name(handover.owner()))).filter(words -> !words.isEmpty())
+                    .orElse(name(handover.owner()) + " runs");
+        }
+        String words = event.words(Excerpt::ofValue);
+        return event.delivery() instanceof Run run ? words.replace(run.words(Excerpt::ofValue), happening(run)) : words;
+    }
+
+    /** Returns the words for the reason why an actor runs, or an empty text if its deeds say enough. */
+    private String occasion(Handover handover, String actor) {
+        AnnotatedExecution.Creation origin = execution.origin(handover);
+        if (handover instanceof Deliver deliver) {
+            String from = name(deliver.message().from().endsWith("/user") && origin.step() >= 0
+                    ? execution.owner(origin.step())
+                    : deliver.message().from());
+            String text = Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH);
+            return text.equals("AsyncInput") ? "" : actor + " gets " + text
+                    + (from.equals(actor) ? "" : " from " + from);
+        } else if (handover instanceof Fire fire) {
+            String delay = duration(origin.delayNanos());
+            return switch (fire.timer()) {
+                case "main", "time-limit" -> "";
+                case "wake-up" -> origin.delayNanos() < Deeds.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
+                        ? "" : actor + " has waited for " + delay
+                        + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
+                case "AskTimeout" -> "an ask of " + actor + " times out after " + delay;
+                case "ReceiveTimeout" -> actor + " has been idle for " + delay;
+                default -> actor + " gets its timer " + brief(fire.timer()) + " after " + delay;
+            };
+        }
+        Run run = (Run) handover;
+        return origin.external() ? exchange(run, false) : switch (run.task()) {
+            case "start", "restart" -> actor + " " + run.task() + "s";
+            case "death-watch" -> actor + " learns that a child or a watched actor has stopped";
+            case "supervision" -> actor + " learns that a child has failed";
+            default -> run.resumesAt() == null || run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
+        };
+    }
+
+    /** Returns the words for the beginning or the end of an exchange with a journal, a database or a service. */
+    static String exchange(Run run, boolean begins) {
+        String text = Excerpt.ofValue(run.task());
+        if (run.owner().endsWith(JOURNAL)) {
+            return begins ? "begins to " + text : name(run.owner()) + " " + text.replaceFirst("^\\w+", "$0s");
+        } else if (text.startsWith("callback of ")) {
+            return text.replace("callback of ", begins ? "calls " : name(run.owner()) + " gets the result of ");
+        }
+        return begins ? "sends \"" + text + '"' : '"' + text + "\" arrives";
+    }
+
+    /** Returns the name that stories have for an actor or thread of a schedule. */
+    public static String name(String owner) {
+        return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
+                .replaceFirst("^" + TestProgram.NODE + "/", "").replaceFirst("^user$", "the guardian")
+                .replaceFirst("(.*)/~flow.*", "a stream of $1").replaceFirst("[^/]*\\.([\\w-]*dispatcher-\\d+)$", "$1");
+    }
+
+    /** Returns the text of a message, or only its kind if the text is long. The receiver's step has all of it. */
+    static String brief(String text) {
+        return text.length() <= MAX_SENT_LENGTH || !text.matches("(?s)\\w+[({\\[].*")
+                ? Excerpt.ofValue(text)
+                : EventShape.kind(text);
+    }
+
+    /** Returns a duration without the few milliseconds that a scheduler adds to a long one. */
+    static String duration(long nanos) {
+        long unit = nanos >= 1_000_000_000 ? 50_000_000 : nanos >= 1_000_000 ? 1_000_000 : 1_000;
+        long rounded = nanos / unit * unit;
+        return rounded >= 1_000_000_000 ? Form.seconds(rounded) : Form.seconds(rounded * 1000).replace("s", "ms");
+    }
+
+    /** Returns a text in one line, without packages, and with the names of nodes for their addresses. */
+    static String plain(String text) {
+        return ADDRESS.matcher(QUALIFIER.matcher(text).replaceAll("")).replaceAll("$1")
+                .replaceAll("UniqueAddress\\(([^,]+),-?\\d+\\)", "$1").replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,69 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.minimizer.Candidate;
+import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Experiment;
+import dev.heddle.minimizer.Matching;
+import dev.heddle.minimizer.Minimizer;
+import dev.heddle.minimizer.Step;
+import dev.heddle.minimizer.explanation.Replays;
+import dev.heddle.minimizer.pass.Passes;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The replays of one test, as the minimizer and the narrator need them. */
+record TestReplays(TestExecutor executor, String test) implements Experiment, Replays {
+    /** The limits of minimizing one order. Time limits would make the result depend on the machine. */
+    private static final int MAX_REPLAYS = 400;
+    private static final long MAX_STEPS = 3_000_000;
+
+    /** Returns an order with fewer deviations in which the test fails in the same way. */
+    Order shortest(Trial failing) {
+        Set<StepId> steps = new LinkedHashSet<>();
+        Trial fixed = executor.replay(failing.order().with(List.of()), test, (action, world) -> {
+            if (action instanceof Pending pending && pending.id() != null) {
+                steps.add(pending.id());
+            }
+        });
+        return fixed.failedAs(failing, test) ? fixed.order() : Order.of(Minimizer.shrink(this,
+                Passes.ofTest(List.copyOf(steps)), execution(failing),
+                Math.min(MAX_REPLAYS, MAX_STEPS / Math.max(1, failing.steps()))).schedule());
+    }
+
+    private Execution execution(Trial trial) {
+        Schedule schedule = trial.order().schedule(test);
+        return !trial.failed(test) ? null : new Execution(List.of(TestProgram.NODE), schedule,
+                trial.failures().get(test).violation(), Collections.nCopies(schedule.events().size(), Step.UNRELATED));
+    }
+
+    @Override
+    public Execution run(Candidate candidate) {
+        return execution(executor.replay(Order.of(candidate.schedule()), test));
+    }
+
+    @Override
+    public List<Matching> equivalentMatchings() {
+        return Matching.SELECTIVE;
+    }
+
+    @Override
+    public Outcome run(Schedule schedule, StepListener listener) {
+        Trial trial = executor.replay(Order.of(schedule), test, listener);
+        if (trial.failed(test)) {
+            return new Outcome.Violated(trial.failures().get(test).violation());
+        }
+        return trial.passed(test) ? new Outcome.Passed() : new Outcome.Rejected(trial.rejection(test));
+    }
+
+    /** Leaves the executor open, because it belongs to the worker. */
+    @Override
+    public void close() {}
+}
