@@ -71,7 +71,8 @@ public record CampaignPage(String subject, List<Figure> figures, List<Kind> viol
     }
 
     private static String kind(Kind kind) {
-        return "<section class=\"card kind\"><h2>" + linked(kind.link(), Document.escaped(kind.shape())) + "</h2><p>"
+        return "<section class=\"card kind\"><h2>" + Document.linked(kind.link(), Document.escaped(kind.shape()))
+                + "</h2><p>"
                 + Document.escaped(kind.detail()) + "</p><p class=\"quiet\">execution " + Quantity.of(kind.execution())
                 + kind.forms().stream().map(CampaignPage::form).collect(Collectors.joining())
                 + "</p></section>";
@@ -80,10 +81,6 @@ public record CampaignPage(String subject, List<Figure> figures, List<Kind> viol
     private static String form(Form form) {
         String file = form.schedule();
         return "<br>" + Document.escaped(form.name()) + ": " + Document.escaped(form.length())
-                + (file == null ? "" : ", " + linked(file, "<code>" + Document.escaped(file) + "</code>"));
-    }
-
-    private static String linked(String link, String html) {
-        return link == null ? html : "<a href=\"" + Document.escaped(link) + "\">" + html + "</a>";
+                + (file == null ? "" : ", " + Document.linked(file, "<code>" + Document.escaped(file) + "</code>"));
     }
 }

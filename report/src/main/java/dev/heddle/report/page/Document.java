@@ -47,6 +47,11 @@ final class Document {
         }
     }
 
+    /** Wraps HTML in a link, unless the link is null. */
+    static String linked(String link, String html) {
+        return link == null ? html : "<a href=\"" + escaped(link) + "\">" + html + "</a>";
+    }
+
     /** Escapes a text for HTML, between tags and in attributes. */
     static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")

@@ -43,6 +43,20 @@ abstract class Browsing {
         return page.open(shown);
     }
 
+    /** Checks the current page on a desktop and a phone, in both themes, and saves screenshots under a name. */
+    void assertReadable(String name) throws IOException {
+        for (int width : List.of(1400, 390)) {
+            page.size(width, 900);
+            for (String scheme : List.of("light", "dark")) {
+                page.prefer(scheme);
+                assertEquals(List.of(), page.unreadable(), scheme);
+                assertEquals(List.of(), page.cutOff(), "at " + width);
+                assertTrue(page.overflow() <= 0, "at " + width);
+                page.screenshot(SCREENSHOTS.resolve(name + "-" + width + "-" + scheme + ".png"));
+            }
+        }
+    }
+
     /** Returns the current page. */
     Page page() {
         return page;

@@ -4,8 +4,7 @@ import dev.heddle.harness.fuzz.RunDirectory;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
-import dev.heddle.report.page.CampaignPage;
-import dev.heddle.report.page.Section;
+import dev.heddle.report.page.SuitePage;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import java.io.File;
@@ -14,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,26 +98,24 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
 
     /** Writes the page that ranks the failures by their frequency, and returns its file. */
     public Path writePage() throws IOException {
-        List<CampaignPage.Kind> failures = verdicts.stream()
-                .filter(verdict -> verdict.isFailure() || verdict.outcome() == Kind.KNOWN)
+        List<SuitePage.Result> results = verdicts.stream()
                 .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
                         verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
-                .map(this::card).toList();
-        List<CampaignPage.Figure> figures = Stream.of(Kind.values())
-                .filter(kind -> count(kind) > 0 || kind.withoutKnowledge() == kind)
-                .map(kind -> new CampaignPage.Figure(Quantity.of(count(kind)), kind.id())).toList();
-        List<String> rejected = verdicts.stream().filter(verdict -> verdict.outcome() == Kind.REJECTED)
-                .map(verdict -> verdict.name() + " " + verdict.message()).toList();
-        CampaignPage page = new CampaignPage("existing tests", figures, failures,
-                rejected.isEmpty() ? List.of() : List.of(new Section.Lines("Rejected tests", rejected)));
-        return RunDirectory.writeWhole(Files.createDirectories(out).resolve(SUMMARY), page.html(summary()));
+                .map(this::result).toList();
+        SuitePage page = new SuitePage(summary(), verdicts.stream().noneMatch(TestVerdict::isFailure), results);
+        return RunDirectory.writeWhole(Files.createDirectories(out).resolve(SUMMARY), page.html());
     }
 
-    private CampaignPage.Kind card(TestVerdict verdict) {
-        return new CampaignPage.Kind(verdict.headline(),
-                verdict.details().isEmpty() ? "" : verdict.details().get(0),
-                Objects.requireNonNullElse(verdict.executions().firstFailed(), 0),
-                verdict.files() == null ? null : link(verdict.files().page()), List.of());
+    private SuitePage.Result result(TestVerdict verdict) {
+        return new SuitePage.Result(verdict.outcome().id(), verdict.name(),
+                verdict.files() == null ? null : link(verdict.files().page()), verdict.message(),
+                cause(verdict.details()), verdict.details());
+    }
+
+    /** Returns the condition under which a test passes if its story has one, and otherwise its error. */
+    private static String cause(List<String> details) {
+        return Stream.concat(details.stream().filter(line -> line.startsWith("It passes if")), details.stream())
+                .findFirst().orElse("");
     }
 
     private String link(Path file) {

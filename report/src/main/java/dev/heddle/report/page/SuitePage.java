@@ -1,0 +1,48 @@
+package dev.heddle.report.page;
+
+import static dev.heddle.report.page.Document.escaped;
+
+import dev.heddle.harness.schedule.Quantity;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The results of a suite of tests as one HTML file, which can be filtered by text and by outcome. */
+public record SuitePage(String headline, boolean passed, List<Result> results) {
+    /**
+     * The result of one test.
+     *
+     * @param link its report relative to this page, or null
+     * @param message the words after its name, such as {@code fails in 8 of 30 orders}
+     * @param cause one line that stands for the details until they are unfolded
+     */
+    public record Result(String outcome, String name, String link, String message, String cause, List<String> details) {
+        private String html() {
+            String folded = details.isEmpty() ? "" : "<details><summary>%s</summary><pre>%s</pre></details>"
+                    .formatted(escaped(cause), escaped(String.join("\n", details)));
+            return "<li data-outcome=\"%1$s\"><span class=\"badge\">%1$s</span> <b>%2$s</b> %3$s %4$s</li>"
+                    .formatted(escaped(outcome), Document.linked(link, escaped(name)), escaped(message), folded);
+        }
+    }
+
+    /** Returns the whole file. */
+    public String html() {
+        String style = Document.resource("page.css");
+        String script = Document.resource("suite.js");
+        return Document.filled("suite.html", Map.of(
+                "@policy@", Document.policy(script, style),
+                "@style@", style,
+                "@passed@", passed ? "passed" : "",
+                "@headline@", escaped(headline),
+                "@outcomes@", results.stream().map(Result::outcome).distinct().map(this::checkbox)
+                        .collect(Collectors.joining("\n")),
+                "@results@", results.stream().map(Result::html).collect(Collectors.joining("\n")),
+                "@script@", script));
+    }
+
+    private String checkbox(String outcome) {
+        long count = results.stream().filter(result -> result.outcome().equals(outcome)).count();
+        return "<label><input type=\"checkbox\" value=\"%1$s\" checked>%2$s %1$s</label>"
+                .formatted(escaped(outcome), Quantity.of(count));
+    }
+}
