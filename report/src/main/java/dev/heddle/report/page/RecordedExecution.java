@@ -2,6 +2,7 @@ package dev.heddle.report.page;
 
 import dev.heddle.minimizer.explanation.FirstDifference;
 import dev.heddle.minimizer.explanation.Odds;
+import dev.heddle.minimizer.explanation.Sentences;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.export.JsonEvents;
@@ -35,11 +36,23 @@ public record RecordedExecution(
         return new Json()
                 .put("name", name)
                 .put("difference", story.difference() == null ? null : json(story.difference()))
-                .put("account", story.body())
+                .put("story", new Json().put("failing", story.failing()).put("passing", story.passing())
+                        .put("ending", story.ending()))
+                .put("sources", sources)
+                .put("actors", actors())
                 .put("odds", odds == null ? null
                         : new Json().put("reruns", odds.reruns()).put("moments", odds.moments())
                                 .put("lines", odds.lines()))
                 .put("execution", JsonEvents.object(diagram));
+    }
+
+    /** Maps each sender and receiver to the name that the story has for it. */
+    private Map<String, String> actors() {
+        Map<String, String> names = new TreeMap<>();
+        diagram.messages().stream().map(message -> SpaceTime.envelope(message.delivery()))
+                .flatMap(envelope -> Stream.of(envelope.from(), envelope.to()))
+                .forEach(actor -> names.computeIfAbsent(actor, Sentences::name));
+        return names;
     }
 
     private static Json json(FirstDifference first) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public record ReportPage(List<RecordedExecution> executions, String replay, String campaign) {
     private static final List<String> SCRIPTS =
-            List.of("model.js", "diagram.js", "inspector.js", "timeline.js", "page.js");
+            List.of("model.js", "diagram.js", "inspector.js", "timeline.js", "story.js", "page.js");
 
     public ReportPage {
         executions = List.copyOf(executions);

@@ -60,10 +60,10 @@ class Diagram {
     this.gutter = this.execution.timed ? (this.narrow ? 66 : 92) : this.narrow ? 36 : 54;
     const room = (width - this.gutter) * (this.narrow ? 0.4 : 0.46);
     const nameWidth = ruler("600 13px");
-    const names = Math.max(0, ...this.execution.lanes.map(lane => nameWidth(lane.name)));
+    const names = Math.max(0, ...this.execution.columns.map(lane => nameWidth(lane.name)));
     this.gap = Math.max(this.narrow ? 14 : 26,
-      Math.min(Math.max(84, names + 12), room / Math.max(1, this.execution.lanes.length)));
-    this.right = this.gutter + this.gap * this.execution.lanes.length;
+      Math.min(Math.max(84, names + 12), room / Math.max(1, this.execution.columns.length)));
+    this.right = this.gutter + this.gap * this.execution.columns.length;
     this.#measureRows(width - this.right - 14);
     this.canvas.style.height = this.tops[this.execution.count + 1] + 12 + "px";
     this.lines.setAttribute("width", this.right);
@@ -127,14 +127,14 @@ class Diagram {
     const upwards = widest + 4 > this.gap;
     const height = upwards ? Math.min(widest, 240) + 16 : 28;
     this.names.setAttribute("height", height);
-    this.execution.lanes.forEach((lane, i) => {
+    this.execution.columns.forEach((lane, i) => {
       const x = upwards ? this.x(i) + 4 : this.x(i);
       const y = upwards ? height - 6 : 19;
       const text = svg("text", {x, y, "text-anchor": upwards ? "start" : "middle",
         ...(upwards ? {transform: `rotate(-90 ${x} ${y})`} : {}),
         class: "name" + (lane.client ? " client" : "") + (this.execution.violation?.nodes.includes(lane.name) ? " guilty" : "")},
       this.names);
-      text.textContent = clipped(lane.name, 30);
+      text.textContent = lane.name.length <= 30 ? lane.name : "…" + lane.name.slice(-29);
       svg("title", {}, text).textContent = lane.name;
     });
   }
@@ -199,9 +199,9 @@ class Diagram {
         svg("line", {x1: this.x(lane), x2: this.x(lane), y1: this.y(start), y2: this.y(end), class: "life " + kind}, layer);
       }
     };
-    this.execution.lanes.forEach((lane, i) => {
-      if (lane.client) {
-        line(i, 0, this.execution.count + 1, "client");
+    this.execution.columns.forEach((lane, i) => {
+      if (lane.client || lane.actor) {
+        line(i, 0, this.execution.count + 1, lane.client ? "client" : "up");
         return;
       }
       const lives = this.execution.lives[i];
@@ -224,8 +224,8 @@ class Diagram {
   }
 
   #drawMessage(message, layer) {
-    const from = this.execution.lane(message.from);
-    const to = this.execution.lane(message.to);
+    const from = this.execution.column(message.from, this.execution.step(message.sent));
+    const to = this.execution.column(message.to, this.execution.step(message.ended));
     const x1 = this.x(from);
     const y1 = this.y(message.sent);
     let x2 = this.x(to);
@@ -267,7 +267,7 @@ class Diagram {
       svg("title", {}, bar).textContent = "cut: " + step.cuts.join(", ");
     }
     for (const answer of step.answers || []) {
-      const from = this.x(this.execution.lane(answer.from));
+      const from = this.x(this.execution.column(answer.from, step));
       const to = this.x(this.execution.lane(answer.client));
       const group = svg("g", {class: `message answer ${kind}`}, dots);
       svg("path", {d: `M${from} ${y} L${to} ${y}`, class: "shaft"}, group);
@@ -277,19 +277,13 @@ class Diagram {
       svg("line", {x1: this.gutter, x2: this.right, y1: y, y2: y, class: `band ${FAULTS.has(step.kind) ? "fault" : ""} ${kind}`}, bands);
       return;
     }
-    const x = this.x(this.execution.indexes.get(step.lane));
-    const broken = step.step === this.#violating();
+    const x = this.x(this.execution.column(step.lane, step));
+    const broken = step.step === this.execution.violating;
     const wrong = this.execution.difference?.step === step.step;
     if (broken || wrong) {
       svg("circle", {cx: x, cy: y, r: 10, class: "ring " + (broken ? "broken" : "wrong")}, dots);
     }
     if (!step.quiet) { mark(step.kind, x, y, kind, dots); }
-  }
-
-  /** Returns the step that caused the violation, or after which the nodes were stuck. */
-  #violating() {
-    const violation = this.execution.violation;
-    return violation ? violation.stuckSince ?? this.execution.count : 0;
   }
 
   #drawRows(first, last) {
@@ -312,7 +306,7 @@ class Diagram {
     const number = step.step;
     const badges = [];
     if (this.execution.difference?.step === number) { badges.push(["badge wrong", "first wrong step"]); }
-    if (number === this.#violating()) {
+    if (number === this.execution.violating) {
       badges.push(["badge broken", this.execution.violation.stuckSince ? "last change" : "violation"]);
     }
     if (step.meanwhile) { badges.push(["badge", "during a preemption"]); }
@@ -320,7 +314,7 @@ class Diagram {
       badges.push(step.preemptedAt ? ["badge wrong", "preempted at " + step.preemptedAt] : ["badge", "waits"]);
     }
     if (step.again?.length > 0) { badges.push(["badge", "repeated"]); }
-    const effects = this.narrow ? "" : this.execution.effect(step).join(", ");
+    const effects = this.narrow || step.line ? "" : this.execution.effect(step).join(", ");
     return {words: clipped(step.words, 300), badges, effects: clipped(effects, 150)};
   }
 
@@ -338,7 +332,7 @@ class Diagram {
     row.setAttribute("aria-posinset", number);
     row.classList.toggle("selected", number === this.step);
     if (step.quiet) { return row; }
-    const label = html("span", "number", step.time ?? number, row);
+    const label = html("span", "number", step.time ? `${number}\n${step.time}` : number, row);
     label.style.width = this.gutter - 14 + "px";
     html("span", "sign", {past: "↑", future: "↓", chosen: number === this.step ? "" : "↑"}[relation] || "", label);
     const text = html("span", "text", null, row);

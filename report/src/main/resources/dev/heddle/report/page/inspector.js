@@ -18,11 +18,11 @@ class Inspector {
     html("span", null, step.words, title);
     if (this.execution.difference?.step === number) { parts.append(this.#wrong(this.execution.difference, step)); }
     const violation = this.execution.violation;
-    if (violation && (number === this.execution.count || number === violation.stuckSince)) {
+    if (violation && (number === this.execution.count || number === this.execution.violating)) {
       parts.append(this.#broken(violation, number));
     }
     const message = messageId === null ? this.execution.handed(step) : this.execution.messages[messageId];
-    if (message) { parts.append(this.#message(message, number)); }
+    if (message && !(message.kind === "task" && message.text === "resume")) { parts.append(this.#message(message, number)); }
     const did = this.#did(step);
     if (did.childElementCount > 1) { parts.append(did); }
     parts.append(this.#states(number));
@@ -39,10 +39,6 @@ class Inspector {
   #wrong(difference, step) {
     const card = html("section", "card wrong");
     html("h3", null, "It first goes wrong here", card);
-    if (difference.absent) {
-      html("p", null, `Without ${difference.defect} this does not happen at all.`, card);
-      return card;
-    }
     const lines = html("dl", "pair", null, card);
     html("dt", null, `With ${difference.defect}`, lines);
     html("dd", null, difference.with, lines);
@@ -149,7 +145,8 @@ class Inspector {
     const item = html("li", null, null, list);
     const what = message.kind === "message" ? `sends ${kindOf(message.text)} to ${message.to}`
       : message.kind === "timer" ? `sets the timer ${kindOf(message.text)}`
-        : `hands over the task ${clipped(message.text, 80)} of ${message.to}`;
+        : message.text === "resume" ? `schedules the next step of ${this.execution.actors.get(message.to)}`
+          : `hands over the task ${clipped(message.text, 80)} of ${message.to}`;
     const link = html("button", "link", what, item);
     link.type = "button";
     link.addEventListener("click", () => this.listener.pick(message));

@@ -4,6 +4,7 @@ const data = JSON.parse(document.getElementById("data").textContent);
 const FAULTS = new Set(["crash", "cut", "sever", "partition", "reset", "drop", "duplicate", "corrupt", "throw",
   "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve",
   "fail-call"]);
+const MAX_ACTOR_COLUMNS = 8;
 
 /** Returns the kind of a message: the text before its payload. */
 function kindOf(text) {
@@ -20,7 +21,10 @@ class Execution {
   constructor(raw) {
     this.name = raw.name;
     this.difference = raw.difference;
-    this.account = raw.account;
+    this.story = raw.story;
+    this.told = raw.story.failing.filter(line => line.told);
+    this.sources = new Map(Object.entries(raw.sources));
+    this.actors = new Map(Object.entries(raw.actors));
     this.odds = raw.odds;
     this.run = raw.execution;
     this.steps = this.run.steps;
@@ -29,8 +33,15 @@ class Execution {
     this.violation = this.run.violation;
     this.count = this.steps.length;
     this.timed = this.steps[0]?.time !== undefined;
-    /** The step that leads to the violation: the first wrong one, the last change before the end, or the last step. */
-    this.cause = this.difference?.step ?? this.violation?.stuckSince ?? this.count;
+    /** The name of the existing test that is run, without its package, or null for a scenario. */
+    this.test = this.run.target.match(/^test:(?:[^#]*\.)?([^.#]*#.*)$/s)?.[1] ?? null;
+    // A test's execution goes on after the failure, to shut the test down.
+    const last = this.test !== null && this.told.length > 0 ? this.told.at(-1).step : this.count;
+    /** The step that caused the violation, or after which the nodes were stuck; 0 if there is no violation. */
+    this.violating = this.violation ? this.violation.stuckSince ?? last : 0;
+    /** The step at which the page opens. */
+    this.cause = (this.difference ?? this.told.findLast(line => line.place !== "") ?? this.told.at(-1))?.step
+      ?? (this.violating || this.count);
     this.indexes = new Map(this.lanes.map((lane, i) => [lane.name, i]));
     this.effects = this.steps.map(() => []);
     this.onLane = this.lanes.map(() => []);
@@ -38,6 +49,38 @@ class Execution {
     this.fields = new Map(this.lanes.map(lane => [lane.name, new Map()]));
     this.repeats = new Map();
     this.steps.forEach(step => this.#take(step));
+    this.story.failing.filter(line => line.step <= this.count).forEach(line => { this.step(line.step).line = line; });
+    this.steps.forEach(step => this.#describe(step));
+    /** The vertical lines of the diagram: the lanes, followed by the actors that have a line of their own. */
+    this.columns = [...this.lanes, ...this.#mainActors().map(name => ({name, actor: true}))];
+    if (this.test !== null) { this.columns[this.lanes.length - 1] = {name: "others"}; }
+  }
+
+  /** Gives a step its actor and the story's words. */
+  #describe(step) {
+    const handed = this.handed(step);
+    step.actor = step.line?.actor ?? this.actors.get(handed?.to);
+    step.quiet &&= !step.line?.told;
+    if (step.line) {
+      step.words = step.line.text;
+    } else if (step.kind === "run" && handed) {
+      step.words = `${step.actor} ${/^resume( at |$)/.test(handed.text) ? "goes on" : "runs " + handed.text}`;
+    }
+  }
+
+  /** Returns the actors and threads that matter if all run in one node, as those of a test do. */
+  #mainActors() {
+    if (this.lanes.filter(lane => !lane.client).length > 1) { return []; }
+    const actors = new Set([...this.told, ...this.steps.filter(step => !step.quiet)].map(each => each.actor));
+    return [...actors].filter(actor => actor && !this.indexes.has(actor)).slice(0, MAX_ACTOR_COLUMNS);
+  }
+
+  /** Returns the column of a sender or receiver. If it acts in the given step, that is the column of the step. */
+  column(address, step) {
+    const acts = step && (address === step.lane || address === this.handed(step)?.to);
+    const name = acts ? step.actor : this.actors.get(address);
+    const own = this.columns.findIndex(column => column.actor && column.name === name);
+    return own >= 0 ? own : this.lane(address);
   }
 
   #take(step) {

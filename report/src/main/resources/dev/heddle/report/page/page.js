@@ -2,17 +2,13 @@
 
 const $ = id => document.getElementById(id);
 const executions = data.executions.map(raw => new Execution(raw));
-const STEP = /^(\d+)(?:-\d+)?\. /;
-const LONG_STORY = 40;
-const STORY_HEAD = 12;
-const STORY_TAIL = 20;
-const SHORT_STORY = 15;
 const STEPS_FOR_TIMELINE = 200;
 
 const page = {
   execution: null,
   diagram: null,
   inspector: null,
+  story: null,
   timeline: null,
   step: 1,
   message: null,
@@ -24,7 +20,7 @@ const page = {
     this.inspector = new Inspector(execution, this);
     $("slider").max = execution.count;
     headline(execution);
-    account(execution);
+    this.story = new StoryView(execution, this);
     this.timeline = incident(execution);
     $("scroll").scrollTop = 0;
     this.select(from || execution.cause);
@@ -37,6 +33,7 @@ const page = {
     this.look(this.step, message);
     this.inspector.show(this.step, message);
     this.diagram.reveal(this.step);
+    this.story.show(this.step);
     this.timeline?.show(this.step);
     $("slider").value = this.step;
     $("slider").setAttribute("aria-valuetext", `step ${this.step}: ${clipped(this.execution.step(this.step).words, 200)}`);
@@ -71,23 +68,18 @@ const page = {
     this.diagram.show(step, messageId, marks);
   },
 
-  /** Selects the next or previous step of the same lane. */
+  /** Selects the next or previous step in the same column of the diagram. */
   along(direction) {
-    const lane = this.execution.step(this.step).lane;
-    const own = lane === null ? [] : this.execution.onLane[this.execution.indexes.get(lane)];
+    const column = step => step.lane === null ? NaN : this.execution.column(step.lane, step);
+    const selected = column(this.execution.step(this.step));
+    const own = this.execution.steps.filter(step => column(step) === selected).map(step => step.step);
     const next = direction > 0 ? own.find(n => n > this.step) : own.filter(n => n < this.step).pop();
     if (next !== undefined) { this.select(next); }
   }
 };
 
-/** Returns the name of the existing test that an execution runs, without its package, or null for a scenario. */
-function testOf(execution) {
-  return execution.run.target.match(/^test:(?:[^#]*\.)?([^.#]*#.*)$/s)?.[1] ?? null;
-}
-
 function headline(execution) {
-  const run = execution.run;
-  const test = testOf(execution);
+  const {run, test} = execution;
   const title = test !== null ? `${test} ${execution.violation ? "fails" : "passes"}`
     : execution.violation ? `${execution.violation.invariant} is violated` : "No violation";
   document.title = title + " – Heddle report";
@@ -97,7 +89,7 @@ function headline(execution) {
   $("origin").textContent = ["Heddle report", run.target + (run.bugs.length > 0 ? " with " + run.bugs.join(", ") : ""),
     counted(run.lanes.filter(lane => lane.kind === "node").length, "node", "nodes"), run.network, `seed ${run.seed}`].join(" · ");
   const first = $("first");
-  first.hidden = !execution.violation;
+  first.hidden = !execution.violation || execution.told.length > 0;
   first.replaceChildren();
   const target = execution.cause;
   const link = html("button", "link", cause(execution), first);
@@ -127,53 +119,11 @@ function size(execution) {
 
 function counted(count, one, many) { return `${count} ${count === 1 ? one : many}`; }
 
-/** Shows the explanation, collapsing the middle if it is long. */
-function account(execution) {
-  // The story of a test is short, and its numbers are not those of steps.
-  const isStory = testOf(execution) !== null && execution.account.some(line => line.includes(". the test fails"));
-  $("story").hidden = !isStory;
-  $("story").textContent = isStory ? execution.account.join("\n") : "";
-  $("account").hidden = isStory;
-  const list = $("account").querySelector("ol");
-  const rest = $("account").querySelector("div");
-  list.replaceChildren();
-  rest.replaceChildren();
-  const steps = execution.account.filter(line => STEP.test(line));
-  const parts = steps.length > LONG_STORY
-    ? [steps.slice(0, STORY_HEAD), steps.slice(STORY_HEAD, -STORY_TAIL), steps.slice(-STORY_TAIL)] : [steps];
-  parts.forEach((part, i) => {
-    const within = i === 1 ? folded(counted(part.length, "more step", "more steps"), list) : list;
-    for (const line of part) {
-      const link = html("button", "link", line, html("li", null, null, within));
-      link.type = "button";
-      link.addEventListener("click", () => page.select(Number(STEP.exec(line)[1])));
-    }
-  });
-  execution.account.filter(line => line !== "" && !STEP.test(line)).forEach(line => html("p", null, line, rest));
-}
-
-/** Shows a long execution in simulated time as a timeline beside its story. Returns the timeline, or null. */
+/** Shows a long execution in simulated time as a timeline. Returns the timeline, or null. */
 function incident(execution) {
-  $("incident").hidden = !execution.timed || execution.count < STEPS_FOR_TIMELINE || testOf(execution) !== null;
-  if ($("incident").hidden) { return null; }
-  const lines = execution.account.filter(line => STEP.test(line));
-  const story = lines.length <= SHORT_STORY ? lines : [];
-  const steps = story.map(line => Number(STEP.exec(line)[1]));
-  $("first").hidden ||= story.length > 0;
-  $("incident-story").replaceChildren();
-  story.forEach((line, i) => {
-    const link = html("button", null, line.replace(STEP, ""), html("li", null, null, $("incident-story")));
-    link.type = "button";
-    link.addEventListener("click", () => page.zoom(steps[i]));
-  });
+  $("incident").hidden = !execution.timed || execution.count < STEPS_FOR_TIMELINE || execution.test !== null;
   $("odds").textContent = execution.odds?.lines.join("\n") ?? "";
-  return new Timeline(execution, steps, page);
-}
-
-function folded(title, list) {
-  const fold = html("details", null, null, html("li", null, null, list));
-  html("summary", null, title, fold);
-  return html("ol", null, null, fold);
+  return $("incident").hidden ? null : new Timeline(execution, page);
 }
 
 function chooseExecution() {
@@ -268,6 +218,7 @@ $("scroll").addEventListener("scroll", () => {
   }
 });
 new ResizeObserver(() => page.diagram.measure()).observe($("scroll"));
+addEventListener("resize", () => page.timeline?.draw());
 
 addEventListener("beforeprint", () => { page.diagram.printing = true; page.diagram.measure(); });
 addEventListener("afterprint", () => { page.diagram.printing = false; page.diagram.measure(); });

@@ -2,7 +2,8 @@
 
 const MAX_STRIPS = 4;
 const MARKS_PER_LANE = 200;
-const PIN_PIXELS = 17;
+/** The gap between labels, as in the style sheet. */
+const LABEL_GAP_PIXELS = 3;
 
 function secondsOf(step) { return parseFloat(step.time); }
 
@@ -36,16 +37,22 @@ function labelOfCuts(step) {
 }
 
 class Timeline {
-  /** @param story the numbers of the steps that the story tells */
-  constructor(execution, story, listener) {
+  constructor(execution, listener) {
     this.execution = execution;
     this.listener = listener;
     this.end = secondsOf(execution.steps.at(-1)) || 1;
     this.root = $("lanes");
+    this.textWidth = ruler("12px");
+    this.draw();
+  }
+
+  /** Draws the lanes for the present width of the page. */
+  draw() {
+    const {execution} = this;
     this.root.replaceChildren();
     this.#axis();
-    this.#network(story);
-    execution.lanes.forEach((lane, index) => lane.client || this.#node(index, story));
+    this.#network();
+    execution.lanes.forEach((lane, index) => lane.client || this.#node(index));
     if (execution.odds) { this.#odds(execution.odds); }
   }
 
@@ -78,17 +85,17 @@ class Timeline {
     }
   }
 
-  #network(story) {
+  #network() {
     const changes = this.execution.steps.filter(step => step.lane === null && !step.byRule).map(step => ({
       step: step.step, labels: step.cuts ? [labelOfCuts(step)] : []}));
     if (changes.length > 0) {
       const track = this.#lane("network", "");
       this.#strip(spansOf(changes, this.execution.count), () => "bad", track);
-      this.#marks(this.execution.steps.filter(step => step.lane === null), story, track);
+      this.#marks(this.execution.steps.filter(step => step.lane === null), track);
     }
   }
 
-  #node(index, story) {
+  #node(index) {
     const {execution} = this;
     const name = execution.lanes[index].name;
     const track = this.#lane(name, execution.violation?.nodes.includes(name) ? "guilty" : "");
@@ -109,15 +116,12 @@ class Timeline {
       .forEach(row => this.#strip(runs.filter(span => rowOf(span) === row), () => "runs", track));
     const steps = execution.onLane[index].map(number => execution.step(number));
     this.#pauses(steps.filter(step => step.kind === "pause"), track);
-    this.#marks(steps, story, track);
+    this.#marks(steps, track);
   }
 
   #pauses(steps, track) {
-    const strip = steps.length === 0 ? null : html("div", "strip", null, track);
-    for (const step of steps) {
-      const seconds = Math.min(parseFloat(step.event.split(" ").at(-1)), this.end - secondsOf(step));
-      this.#button("band bad", "paused", step.step, step.words, strip).style.width = 100 * seconds / this.end + "%";
-    }
+    this.#bands(steps.map(step => ({label: "paused", from: step.step, title: step.words,
+      seconds: Math.min(parseFloat(step.event.split(" ").at(-1)), this.end - secondsOf(step))})), () => "bad", track);
   }
 
   /** Returns a node's status after a step, in its own view, and the members that it cannot reach. */
@@ -141,37 +145,59 @@ class Timeline {
   }
 
   #strip(spans, classOf, track) {
-    const strip = html("div", "strip", null, track);
-    for (const span of spans) {
-      const band = this.#button("band " + classOf(span.label), span.label, span.from, span.label, strip);
-      band.style.width = this.#percent(span.until) - this.#percent(span.from) + "%";
-      band.classList.toggle("late", this.#percent(span.from) > 85 && span.until === this.execution.count);
-    }
+    const at = step => secondsOf(this.execution.step(step));
+    this.#bands(spans.map(span => ({...span, seconds: at(span.until) - at(span.from)})), classOf, track);
   }
 
-  /** Marks the lines of the story by their position in it, and faults and warnings by a sign. */
-  #marks(steps, story, track) {
-    const strip = html("div", "strip marks", null, track);
+  /** Draws a row of bands. A label that does not fit into its band stands below the row, with its time. */
+  #bands(spans, classOf, track) {
+    const strip = html("div", "strip", null, track);
+    const captions = [];
+    for (const {label, from, seconds, title} of spans) {
+      const fits = this.textWidth(label) + 8 <= track.clientWidth * seconds / this.end;
+      const band = this.#button("band " + classOf(label), fits ? label : "", from, title ?? label, strip);
+      band.style.width = 100 * seconds / this.end + "%";
+      band.setAttribute("aria-label", label);
+      if (!fits) {
+        const text = `${secondsOf(this.execution.step(from)).toFixed(1)}s ${label}`;
+        captions.push(this.#button("caption " + classOf(label), text, from, title ?? label));
+      }
+    }
+    this.#arrange(captions, track);
+  }
+
+  /** Marks the steps of the story by their numbers, and faults and warnings by a sign. */
+  #marks(steps, track) {
+    const strip = html("div", "strip", null, track);
     const taken = new Set();
-    const pinned = steps.filter(step => story.includes(step.step));
+    const pins = [];
     for (const step of steps) {
       const warning = step.log?.find(line => line.level === "WARN" || line.level === "ERROR");
       const place = Math.round(this.#percent(step.step) * MARKS_PER_LANE / 100);
-      if (story.includes(step.step)) {
-        const pin = this.#button("pin", String(story.indexOf(step.step) + 1), step.step, step.words, strip);
-        pin.style.left = this.#placeOfPin(pinned, pinned.indexOf(step));
+      if (step.line?.told) {
+        html("span", "moment", "●", strip).style.left = this.#percent(step.step) + "%";
+        pins.push(this.#button("pin", step.step, step.step, step.words));
       } else if ((warning || FAULTS.has(step.kind)) && !taken.has(place)) {
         taken.add(place);
         this.#button(warning ? "warning" : "warning bad", "!", step.step, warning?.text ?? step.words, strip);
       }
     }
+    this.#arrange(pins, track);
   }
 
-  /** Returns the position of a pin in CSS: at its time, unless it must make room for the others in its lane. */
-  #placeOfPin(steps, index) {
-    const lowerBounds = steps.slice(0, index + 1)
-      .map((step, i) => `${this.#percent(step.step)}% + ${(index - i) * PIN_PIXELS}px`);
-    return `min(max(${lowerBounds.join(", ")}), 100% - ${(steps.length - 1 - index) * PIN_PIXELS}px)`;
+  /** Lines up labels in their order, each as near to its time as the others allow. They wrap if the lane is full. */
+  #arrange(labels, track) {
+    html("div", "labels", null, track).append(...labels);
+    const widths = labels.map(label => label.getBoundingClientRect().width + LABEL_GAP_PIXELS);
+    const room = track.clientWidth;
+    let spare = widths.reduce((rest, width) => rest - width, room);
+    let used = 0;
+    labels.forEach((label, i) => {
+      const margin = Math.max(0, Math.min(spare, room * parseFloat(label.style.left) / 100 - used));
+      label.style.marginLeft = 100 * margin / room + "%";
+      spare -= margin;
+      used += margin + widths[i];
+    });
   }
 
   #button(className, text, step, title, parent) {
