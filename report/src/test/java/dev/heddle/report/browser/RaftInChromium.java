@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
  * script .ci/page-tests generates the pages and passes their location.
  */
 class RaftInChromium extends Browsing {
-    private static final Pattern FIRST =
-            Pattern.compile("It first goes wrong at step (\\d+): (n\\d) gets (VoteReply) from (n\\d)\\.");
+    private static final Pattern REPEATED = Pattern.compile("(n\\d) got exactly the same from (n\\d) before, at .*");
 
     private static Path written(String name) {
         String folder = System.getProperty("heddle.pages");
@@ -25,28 +24,21 @@ class RaftInChromium extends Browsing {
         return Path.of(folder, name);
     }
 
-    private Matcher first(Page page) {
-        Matcher first = FIRST.matcher(page.text("#first"));
-        assertTrue(first.matches(), page.text("#first"));
-        return first;
-    }
-
     @Test
     void itOpensAtTheGrantThatCountsTwice() throws IOException {
         Page page = opened(1400, 900, written("raft-45.html"));
         assertEquals("election-safety is violated", page.text("h1"));
-        Matcher first = first(page);
-        String step = first.group(1);
+        String step = page.rows(".line.failing[aria-current=true]").get(0).toString();
         assertTrue(page.text("#position").startsWith(step + " / "), page.text("#position"));
         assertEquals(List.of(Integer.valueOf(step)), page.rows(".row.selected"));
         assertEquals("It first goes wrong here", page.text(".card.wrong h3"));
         assertTrue(page.text(".card.wrong").contains("With raft-45"), page.text(".card.wrong"));
         assertTrue(page.texts(".card.wrong tbody tr.differs th").containsAll(List.of("role", "votes")),
                 () -> page.texts(".card.wrong tbody tr.differs th").toString());
-        assertTrue(page.text(".again").startsWith(first.group(2) + " got exactly the same from " + first.group(4)
-                + " before, at step "), page.text(".again"));
-        assertTrue(page.text("#inspector .contents").startsWith(first.group(3) + "{"),
-                page.text("#inspector .contents"));
+        Matcher repeated = REPEATED.matcher(page.text(".again"));
+        assertTrue(repeated.matches(), page.text(".again"));
+        assertTrue(page.texts("#inspector h3").contains(repeated.replaceFirst("The message $2 → $1")));
+        assertTrue(page.text("#inspector .contents").startsWith("VoteReply{"), page.text("#inspector .contents"));
         page.screenshot(SCREENSHOTS.resolve("raft-45.png"));
     }
 

@@ -1,7 +1,6 @@
 package dev.heddle.report.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +9,7 @@ import dev.heddle.harness.schedule.Escapes;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Outcome.Violated;
 import dev.heddle.minimizer.explanation.FirstDifference;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
@@ -51,15 +51,15 @@ class ReportInChromium extends Browsing {
 
     private static RecordedExecution recorded(String name, List<String> lines) {
         Map<String, String> right = new TreeMap<>(Map.of("parcels", "1", "last", "Parcel{red}"));
-        return recorded(name, lines, new FirstDifference(SECOND_PARCEL, "n2 gets Parcel{red} from n1", "the-bug", false,
+        return recorded(name, lines, new FirstDifference(SECOND_PARCEL, "the-bug",
                 "parcels 1 -> 2", "nothing changes", right));
     }
 
     private static RecordedExecution recorded(String name, List<String> lines, FirstDifference difference) {
         SpaceTime execution = Courier.of(3).followed(NetworkKind.FIFO, lines);
         boolean broken = execution.violation() != null;
-        return new RecordedExecution(name, execution, broken ? difference : null,
-                List.of("1-3. n1, n2, n3 start.", "11. n2 again."));
+        Story story = broken ? new Story("load", List.of(), List.of(), List.of(), difference) : Story.NONE;
+        return RecordedExecution.of(name, execution, story, file -> List.of());
     }
 
     private Page opened(int width, int height, RecordedExecution... executions) throws IOException {
@@ -117,8 +117,8 @@ class ReportInChromium extends Browsing {
     @Test
     void omitsTheTableIfOnlySentMessagesDiffer() throws IOException {
         Map<String, String> right = new TreeMap<>(Map.of("parcels", "0", "last", "none"));
-        opened(1400, 900, recorded("minimized", STORY, new FirstDifference(PASSED_ON, "n1 gets red from c1", "the-bug",
-                false, "sends Parcel{red} to n2", "nothing changes", right)));
+        opened(1400, 900, recorded("minimized", STORY, new FirstDifference(PASSED_ON, "the-bug",
+                "sends Parcel{red} to n2", "nothing changes", right)));
         assertEquals("It first goes wrong here", page.text(".card.wrong h3"));
         assertEquals(true, page.evaluate("document.querySelector('.card.wrong table') === null").value());
     }
@@ -315,7 +315,7 @@ class ReportInChromium extends Browsing {
         Violation violation = Violation.of("progress", List.of("n2"), "n2 never gets blue");
         SpaceTime diagram =
                 Courier.of(3).recorded(NetworkKind.FIFO, STORY.subList(0, 12), new Violated(violation, true));
-        opened(1400, 900, new RecordedExecution("minimized", diagram, null, List.of()));
+        opened(1400, 900, RecordedExecution.of("minimized", diagram, Story.NONE, file -> List.of()));
         assertEquals("The last change of n2 is at step 11: n2 gets Parcel{red} from n1.", page.text("#first"));
         assertEquals("11 / 12", position());
         assertEquals("last change", page.text(".row.selected .badge.broken"));
@@ -401,34 +401,5 @@ class ReportInChromium extends Browsing {
         page.click("#copy");
         page.evaluate("new Promise(r => setTimeout(r, 100))");
         assertEquals("Copied", page.text("#copy"));
-    }
-
-    @Test
-    void aLongStoryIsFoldedInItsMiddle() throws IOException {
-        List<String> account = new ArrayList<>();
-        for (int i = 1; i <= 60; i++) {
-            account.add(i + ". something.");
-        }
-        account.add("Then it breaks.");
-        RecordedExecution told = recorded("minimized", STORY);
-        opened(1400, 900, new RecordedExecution("minimized", told.diagram(), null, account));
-        page.click("#account summary");
-        assertEquals("28 more steps", page.text("#account details summary"));
-        assertEquals(60, page.count("#account li .link"));
-        String inSight = "[...document.querySelectorAll('#account li .link')].filter(e => e.checkVisibility()).length";
-        assertEquals(32, page.evaluate(inSight).number());
-        page.click("#account details summary");
-        assertEquals(60, page.evaluate(inSight).number());
-        assertEquals("13. something.", page.text("#account details li .link"));
-        assertEquals("60. something.", page.text("#account > ol > li:last-child .link"));
-    }
-
-    @Test
-    void explanationLinksToItsSteps() throws IOException {
-        story();
-        page.click("#account summary");
-        page.click("#account li:nth-child(1) .link");
-        assertEquals("1 / 19", position());
-        assertFalse(page.text("#account ol").isEmpty());
     }
 }

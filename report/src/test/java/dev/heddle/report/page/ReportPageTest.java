@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +22,10 @@ class ReportPageTest {
         SpaceTime execution = Courier.of(2)
                 .followed(NetworkKind.FIFO, "boot n1", "boot n2", "command c1 -> n1 " + command,
                         "deliver c1 -> n1 " + command + " #1");
+        List<Story.Line> lines = List.of(new Story.Line(4, "", command, command, "Desk.java:1", true));
+        Story story = new Story(command, lines, lines, List.of(command), null);
         List<RecordedExecution> executions =
-                List.of(new RecordedExecution("found", execution, null, List.of("1. " + command)));
+                List.of(RecordedExecution.of("found", execution, story, file -> List.of(command)));
         return new ReportPage(executions, "replay it", "campaign.html").html();
     }
 
