@@ -254,6 +254,9 @@
                     modificationtime="${project.build.outputTimestamp}">
                   <fileset dir="${root}/raft-target/target/classes"/>
                   <fileset dir="${root}/examples/protocols/target/classes"/>
+                  <!-- Reports show these sources. -->
+                  <fileset dir="${root}/raft-target/src/main/java"/>
+                  <fileset dir="${root}/examples/protocols/src/main/java"/>
                 </zip>
                 <zip destfile="${bundled}.jar" compress="false" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset dir="${bundled}" prefix="META-INF/heddle/jars"/>

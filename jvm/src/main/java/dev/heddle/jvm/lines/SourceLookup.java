@@ -34,15 +34,16 @@ public final class SourceLookup {
                     Stream.iterate(classes.toAbsolutePath(), Objects::nonNull, Path::getParent).limit(MAX_DEPTH + 1),
                     Stream.of(Path.of(""))).flatMap(module -> ROOTS.stream().map(module::resolve))
                     .map(root -> root.resolve(path)).filter(Files::isRegularFile).findFirst();
-            byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : fromJarBeside(classes, path);
+            byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : fromJar(classes, path);
             return new String(bytes, StandardCharsets.UTF_8).lines().toList();
         } catch (IOException | InvalidPathException missing) {
             return List.of();
         }
     }
 
-    private static byte[] fromJarBeside(Path classes, String path) throws IOException {
-        try (ZipFile jar = new ZipFile(classes.toString().replaceFirst("\\.jar$", "-sources.jar"))) {
+    private static byte[] fromJar(Path classes, String path) throws IOException {
+        Path beside = Path.of(classes.toString().replaceFirst("\\.jar$", "-sources.jar"));
+        try (ZipFile jar = new ZipFile((Files.exists(beside) ? beside : classes).toFile())) {
             ZipEntry entry = jar.getEntry(path);
             return entry == null ? new byte[0] : jar.getInputStream(entry).readAllBytes();
         }

@@ -91,7 +91,8 @@ final class Deeds {
                 answer -> deeds.add(plain(Kind.CHANGE, "answers " + answer.client() + " with " + answer.text())));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> deeds.add(new Note(Kind.LOSS,
                 "throws " + (step == end ? thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")
-                        : thrown.exception()), "", execution.placeOfThrow(step))));
+                        : thrown.exception()),
+                "", execution.placeOfThrow(step))));
         if (execution.isIntervention(step)) {
             addLosses(step, deeds);
         }
@@ -114,8 +115,9 @@ final class Deeds {
             // The end of a node, an entity or a singleton has its own words.
             case ACTION -> note.text().equals("stops")
                     && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE)) ? null : note;
-            case CREATION -> execution.event(step) instanceof Command || execution.owner(step).endsWith(Sentences.JOURNAL)
-                    ? null : creation(note);
+            case CREATION ->
+                execution.event(step) instanceof Command || execution.owner(step).endsWith(Sentences.JOURNAL)
+                        ? null : creation(note);
             case WRITE -> isWorthTelling(note, step) ? note : null;
             case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
             case LOG -> note.about().matches("DEBUG|TRACE|STACK") ? null : with(note,
@@ -158,9 +160,10 @@ final class Deeds {
             String receiver = Sentences.name(deliver.owner());
             boolean lost = message.ended() == message.sent() && !isLocal(deliver);
             boolean passedOn = execution.origin(created).step() + 1 != message.sent();
-            return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, "sends " + Sentences.brief(deliver.message().text())
-                    + " to " + (deliver.owner().equals(deliver.message().from()) ? "itself" : receiver)
-                    + (lost ? " in vain" : ""), receiver, note.site());
+            return !isOwn(created) || passedOn ? null
+                    : new Note(Kind.ACTION, "sends " + Sentences.brief(deliver.message().text())
+                            + " to " + (deliver.owner().equals(deliver.message().from()) ? "itself" : receiver)
+                            + (lost ? " in vain" : ""), receiver, note.site());
         } else if (execution.origin(created).external()) {
             return with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
         } else if (note.place().isEmpty()) {

@@ -119,7 +119,8 @@ final class NearestPass {
                 : check(replacing(index, milder), milder, fault instanceof Crash || fault instanceof CrashPoint
                         ? "the process is only killed in step " + (stepOf(index) + 1) + ", and the power stays on"
                         : "step " + (stepOf(index) + 1) + " is milder: " + failing.happening(At.plain(milder)),
-                        stepOf(index))).orElse(null);
+                        stepOf(index)))
+                .orElse(null);
     }
 
     /** Delays an event and all after it. Twice the delay must pass too, since any delay changes later latencies. */

@@ -114,7 +114,8 @@ public final class Sentences {
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().place() : rarest);
         String text = plain(join(actor, opening, kept.stream().map(deed -> clause(deed, place)).toList()));
-        return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text, place,
+        return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
+                place,
                 weight(step, done, !rarest.isEmpty()), done);
     }
 
@@ -229,9 +230,10 @@ public final class Sentences {
             String delay = duration(origin.delayNanos());
             return switch (fire.timer()) {
                 case "main", "time-limit" -> "";
-                case "wake-up" -> origin.delayNanos() < Deeds.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
-                        ? "" : actor + " has waited for " + delay
-                        + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
+                case "wake-up" ->
+                    origin.delayNanos() < Deeds.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
+                            ? "" : actor + " has waited for " + delay
+                                    + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
                 case "AskTimeout" -> "an ask of " + actor + " times out after " + delay;
                 case "ReceiveTimeout" -> actor + " has been idle for " + delay;
                 default -> actor + " gets its timer " + brief(fire.timer()) + " after " + delay;
@@ -242,7 +244,8 @@ public final class Sentences {
             case "start", "restart" -> actor + " " + run.task() + "s";
             case "death-watch" -> actor + " learns that a child or a watched actor has stopped";
             case "supervision" -> actor + " learns that a child has failed";
-            default -> run.resumesAt() == null || run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
+            default ->
+                run.resumesAt() == null || run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
         };
     }
 
