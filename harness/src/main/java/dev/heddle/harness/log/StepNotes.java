@@ -10,8 +10,11 @@ public final class StepNotes {
     /** The factor by which a {@linkplain #isProlonged prolonged} setting is longer. */
     public static final int PROLONGATION = 10;
 
-    /** The number of executions in this JVM that want notes. Each needs to see only its own changes. */
-    private static int takers;
+    /**
+     * The number of executions in this JVM that want notes. Each needs to see only its own changes. The field is public
+     * because each branch of the application reads it, and a call would be slow until it is optimized.
+     */
+    public static int takers;
 
     private final List<Supplier<Note>> notes = new ArrayList<>();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
@@ -35,7 +38,7 @@ public final class StepNotes {
 
     /** Called at each branch of the application, which the flags of its class and an index identify. */
     public static void branch(boolean[] flags, int probe) {
-        if (takers != 0 && current() != null) {
+        if (current() != null) {
             current().branches.accept(flags, probe);
         }
     }

@@ -67,10 +67,10 @@ public final class BranchProbes implements Opcodes {
 
     /** Called at each probe. */
     public static void reach(boolean[] flags, int probe) {
-        if (!flags[probe]) {
+        if (!flags[probe] || StepNotes.takers != 0) {
             flags[probe] = true;
+            StepNotes.branch(flags, probe);
         }
-        StepNotes.branch(flags, probe);
     }
 
     /** Returns a class with probes, or the original if the compiler has generated it or it cannot take them. */
