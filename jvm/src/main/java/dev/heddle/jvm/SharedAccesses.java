@@ -52,7 +52,6 @@ final class SharedAccesses {
     void reset() {
         nearMisses.clear();
         notes.clear();
-        jvm.port.log().notes().begin(false, "");
         reported.clear();
         lastInConflict = null;
         unsafe.forgetOrigins();

@@ -327,7 +327,7 @@ public final class SimulatedJvm {
     /** Releases the objects of the application that only the search for races still refers to. */
     public void forgetAccesses() {
         accesses.nearMisses.clear();
-        accesses.notes.clear();
+        runOutside(accesses.notes::clear);
     }
 
     public Census census() {

@@ -85,6 +85,7 @@ public final class Coordinator implements AutoCloseable {
             }
             return execution.outcome;
         } finally {
+            world.log().notes().begin(false, "");
             HEARTBEAT.setOpaque(this, 0L);
         }
     }

@@ -65,25 +65,24 @@ public final class OpenFile {
         Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.WRITE));
         int count = from.remaining();
         long at = options.contains(StandardOpenOption.APPEND) ? size() : wanted;
-        location.note("writes to %s");
-        change(at + count > size(), content -> content.write(at, from));
+        change("writes to %s", at + count > size(), content -> content.write(at, from));
         return count;
     }
 
     /** Cuts the file, or extends it with zeros. */
     public void resize(long size) throws ErrnoException {
         Errno.EINVAL.raiseIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
-        location.note(size == 0 ? "empties %s" : "resizes %s");
-        change(false, content -> content.resize(size));
+        change(size == 0 ? "empties %s" : "resizes %s", false, content -> content.resize(size));
     }
 
-    private void change(boolean needsSpace, Consumer<FileContent> change) throws ErrnoException {
+    private void change(String words, boolean needsSpace, Consumer<FileContent> change) throws ErrnoException {
         RegularFile file = regular();
         files.beforeWrite(needsSpace);
         files.writeBack.beforeChange(file);
         change.accept(file.content());
         file.modifiedNanos = files.host.clock().getAsLong();
         location.modified();
+        location.note(words);
         files.host.disk().done(DiskPoint.Operation.WRITE);
         if (options.contains(StandardOpenOption.SYNC)) {
             force();
@@ -92,7 +91,6 @@ public final class OpenFile {
 
     /** Makes the file durable, together with its name. */
     public void force() throws ErrnoException {
-        location.note("forces %s");
         files.force(location.inode());
     }
 

@@ -3,6 +3,8 @@ package dev.heddle.jvm.files;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.schedule.Quantity;
 import java.nio.file.Path;
@@ -142,7 +144,6 @@ public final class SimulatedFileSystem {
         boolean writes = options.contains(StandardOpenOption.WRITE);
         if (options.contains(StandardOpenOption.CREATE_NEW)
                 || options.contains(StandardOpenOption.CREATE) && at.inode() == null) {
-            at.note("creates %s");
             RegularFile created = create(at, new RegularFile(real, 0), permissions & ~UMASK);
             return new OpenFile(this, new Location(at.directory(), at.name(), created), options);
         }
@@ -197,6 +198,7 @@ public final class SimulatedFileSystem {
         Errno.EEXIST.raiseIf(at.inode() != null);
         at.requireChangeable();
         beforeWrite(true);
+        at.note("creates %s");
         changeNames(null, at, inode);
     }
 
@@ -299,6 +301,7 @@ public final class SimulatedFileSystem {
     void force(Inode inode) throws ErrnoException {
         beforeWrite(false);
         writeBack.force(inode);
+        StepNotes.note(Note.Kind.ACTION, () -> "forces " + (inode.links > 0 ? shown(inode.path()) : "a deleted file"));
         host.disk().done(DiskPoint.Operation.SYNC);
     }
 

@@ -44,8 +44,9 @@ final class Segment extends Message {
     @Override
     protected void perform() {
         if (kind == Kind.CLOSE || kind == Kind.RESET) {
-            sender.port.log().notes().add(Note.Kind.ACTION,
-                    "learns that " + sender.node().name() + " has closed the connection", "");
+            String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
+            sender.port.log().notes().add(
+                    Note.Kind.ACTION, "learns that its connection with " + sender.node().name() + " " + end, "");
         }
         arrives.run();
     }

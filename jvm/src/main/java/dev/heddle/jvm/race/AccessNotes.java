@@ -30,6 +30,7 @@ public final class AccessNotes {
     private final Set<String> noted = new HashSet<>();
     /** The places of the branches of each class, as far as they have been reached. */
     private final Map<boolean[], String[]> branches = new HashMap<>();
+    private final Map<String, Supplier<Note>> lastWrites = new HashMap<>();
     private int calls;
     private int count;
     private long step;
@@ -45,6 +46,10 @@ public final class AccessNotes {
     /** Releases the objects of the application. */
     public void clear() {
         objects.clear();
+        lastWrites.replaceAll((variable, write) -> {
+            Note note = write.get();
+            return () -> note;
+        });
     }
 
     /** Returns true if the current step has made any access or operation. */
@@ -57,6 +62,7 @@ public final class AccessNotes {
         if (!hasAny()) {
             step = steps.getAsLong();
             noted.clear();
+            lastWrites.clear();
             calls = 0;
         }
         return calls < MAX_PER_STEP && ++calls > 0;
@@ -76,13 +82,18 @@ public final class AccessNotes {
         }
     }
 
-    /** Notes the first read and the first write of a variable in a step. Must be called before the access. */
+    /** Notes the first read and the last write of a variable in a step. Must be called before the access. */
     public void access(Access access, String variable, boolean writes, String place) {
         String about = variable + "#" + number(variable, access.target());
-        if (noted.add(about + writes)) {
-            Note.Site site = new Note.Site(place, "");
-            Note read = writes ? null : new Note(Note.Kind.READ, words(access), about, site);
-            notes.addLazily(() -> writes ? new Note(Note.Kind.WRITE, words(access), about, site) : read);
+        Note.Site site = new Note.Site(place, "");
+        if (writes) {
+            // The value of a field is known only after the write.
+            if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, words(access), about, site)) == null) {
+                notes.addLazily(() -> lastWrites.remove(about).get());
+            }
+        } else if (noted.add(about)) {
+            Note read = new Note(Note.Kind.READ, words(access), about, site);
+            notes.addLazily(() -> read);
         }
     }
 

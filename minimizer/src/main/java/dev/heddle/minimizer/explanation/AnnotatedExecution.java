@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 
 /** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
 public final class AnnotatedExecution implements StepListener {
+    /** Later steps are not recorded, because their notes would not fit into memory. */
+    static final int MAX_STEPS = 300_000;
+
     private static final int ROUTINE = 4;
 
     private final ExecutionRecorder recorder = new ExecutionRecorder();
@@ -93,6 +96,10 @@ public final class AnnotatedExecution implements StepListener {
 
     @Override
     public void stepped(Action action, World world) {
+        if (size() == MAX_STEPS) {
+            world.log().notes().begin(false, "");
+            return;
+        }
         recorder.stepped(action, world);
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
@@ -215,10 +222,11 @@ public final class AnnotatedExecution implements StepListener {
 
     /** Returns the first step of the pool's task that a step begins, or continues after a preemption. Otherwise -1. */
     int task(int step) {
-        if (event(step) instanceof Run run && run.resumesAt() != null && cause(step) >= 0) {
-            return task(cause(step));
+        int first = step;
+        while (event(first) instanceof Run run && run.resumesAt() != null && cause(first) >= 0) {
+            first = cause(first);
         }
-        return event(step) instanceof Run run && run.task().equals(Task.FUTURE) ? step : -1;
+        return event(first) instanceof Run run && run.task().equals(Task.FUTURE) ? first : -1;
     }
 
     /** Returns true for a command or a fault. */
@@ -231,7 +239,8 @@ public final class AnnotatedExecution implements StepListener {
     /** Returns the step of the first command without an answer that a violation names, or -1. */
     int unanswered(Violation violation) {
         return unanswered.values().stream().filter(step -> event(step) instanceof Command command
-                && violation.detail().contains(command.text())).findFirst().orElse(-1);
+                && violation.detail().contains(command.client() + " sent " + command.text() + " to "))
+                .findFirst().orElse(-1);
     }
 
     /** Returns the step in which a violation occurred. A test goes on after its failure, to clean up. */

@@ -34,6 +34,7 @@ final class Deeds {
     /** A shorter wait is not worth a word. Libraries poll at this rate. */
     static final long MOMENT_NANOS = 15_000_000;
 
+    private static final int MOMENT_STEPS = 1_000;
     private static final int MAX_LOG_LENGTH = 240;
     private static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
 
@@ -130,7 +131,7 @@ final class Deeds {
 
     /** Returns true if the code that waits in a step goes on a moment later. */
     private boolean endsSoon(int step) {
-        return IntStream.range(step + 1, execution.size())
+        return IntStream.range(step + 1, Math.min(execution.size(), step + MOMENT_STEPS))
                 .takeWhile(later -> execution.step(later).nanos() - execution.step(step).nanos() < MOMENT_NANOS)
                 .anyMatch(later -> execution.owner(later).equals(execution.owner(step))
                         && execution.event(later).line().matches("\\w+ \\S+ (resume|wake-up) ?#\\d+"));
@@ -163,7 +164,7 @@ final class Deeds {
             return !isOwn(created) || passedOn ? null
                     : new Note(Kind.ACTION, "sends " + Sentences.brief(deliver.message().text())
                             + " to " + (deliver.owner().equals(deliver.message().from()) ? "itself" : receiver)
-                            + (lost ? " in vain" : ""), receiver, note.site());
+                            + (lost ? " (lost on the way)" : ""), receiver, note.site());
         } else if (execution.origin(created).external()) {
             return with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
         } else if (note.place().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.NodeChange;
@@ -9,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -40,12 +40,16 @@ public record FirstDifference(
             StepRecord step = right.execution().step(others.get(i));
             if (!wrong.execution().event(own.get(i)).equals(step.event())) {
                 return null;
-            } else if (!effects(with, ignored).equals(effects(without, ignored))) {
+            }
+            List<String> sent = sends(wrong.execution(), own.get(i));
+            List<String> due = sends(right.execution(), others.get(i));
+            boolean alike = texts(effects(with, ignored)).equals(texts(effects(without, ignored)));
+            if (!alike || !sent.equals(due)) {
                 List<String> places = right.execution().notes(others.get(i)).stream().map(Note::place).toList();
                 String place = wrong.execution().notes(own.get(i)).stream().map(Note::place)
                         .filter(one -> !one.isEmpty() && !places.contains(one)).findFirst().orElse("");
                 return new FirstDifference(own.get(i) + 1, place, bugs,
-                        effects(with, Set.of()), effects(without, Set.of()),
+                        words(alike ? sent : shown(with)), words(alike ? due : shown(without)),
                         step.node() == null ? Map.of() : step.node().after().visibleFields());
             }
         }
@@ -67,11 +71,29 @@ public record FirstDifference(
                 .map(NodeChange.FieldChange::field).collect(Collectors.toSet());
     }
 
-    private static String effects(Sentences.Sentence sentence, Set<String> ignored) {
-        StringJoiner effects = new StringJoiner(", ").setEmptyValue("has no such effect");
-        Sentences.kept(sentence.deeds().stream().filter(deed -> deed.kind().compareTo(Note.Kind.ACTION) <= 0
-                && !ignored.contains(deed.about())).toList()).forEach(deed -> effects.add(deed.text()));
-        return Sentences.plain(effects.toString());
+    /** Returns the application's messages of a step with all their contents. */
+    private static List<String> sends(AnnotatedExecution execution, int step) {
+        return execution.step(step).output().sent().stream().filter(sent -> sent instanceof Deliver
+                && !execution.origin(sent).created().isInternal() && !execution.origin(sent).protocol())
+                .map(sent -> "sends " + ((Deliver) sent).message().text() + " to " + sent.owner()).toList();
+    }
+
+    private static List<Note> effects(Sentences.Sentence sentence, Set<String> ignored) {
+        return sentence.deeds().stream()
+                .filter(deed -> deed.kind().compareTo(Note.Kind.ACTION) <= 0 && !ignored.contains(deed.about()))
+                .toList();
+    }
+
+    private static List<String> shown(Sentences.Sentence sentence) {
+        return texts(Sentences.kept(effects(sentence, Set.of())));
+    }
+
+    private static List<String> texts(List<Note> notes) {
+        return notes.stream().map(Note::text).toList();
+    }
+
+    private static String words(List<String> effects) {
+        return effects.isEmpty() ? "has no such effect" : Sentences.plain(String.join(", ", effects));
     }
 
     String words() {

@@ -1,10 +1,13 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -48,15 +52,36 @@ public final class Narrator {
     }
 
     /**
-     * Explains the violation of a schedule. That takes up to about a hundred replays.
+     * Explains the violation of a schedule. That takes up to about a hundred replays. If it fails, the story says
+     * so, because a find is worth more than its explanation.
      *
      * @param withoutBugs replays the target without its seeded bugs; null if it has none
      */
     public static Story tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation) {
-        AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
-        return replays.run(schedule, execution) instanceof Outcome.Violated end && end.violation().sameShape(violation)
-                ? new Narrator(replays, schedule, end, execution).story(withoutBugs)
-                : Story.untold(violation, "the violation does not occur while the steps are recorded");
+        try {
+            AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
+            Outcome outcome = replays.run(schedule, execution);
+            if (execution.size() == AnnotatedExecution.MAX_STEPS) {
+                return Story.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
+            }
+            return outcome instanceof Outcome.Violated end && end.violation().sameShape(violation)
+                    ? new Narrator(replays, schedule, end, execution).story(withoutBugs)
+                    : Story.untold(violation, "the violation does not occur while the steps are recorded");
+        } catch (CancellationException cutShort) {
+            return Story.untold(violation, Objects.toString(cutShort.getMessage(), "the time for it is up"));
+        } catch (RuntimeException | VirtualMachineError failed) {
+            return Story.untold(violation, "explaining has failed with " + failed);
+        }
+    }
+
+    /** Returns null if there is no such step, or if the schedule cannot run without the bugs. */
+    private FirstDifference difference(Replays withoutBugs) {
+        try {
+            return withoutBugs == null ? null : FirstDifference.between(failing,
+                    reruns(withoutBugs).describe(schedule.events()), String.join(", ", schedule.header().bugs()));
+        } catch (HookError | CancellationException unfit) {
+            return null;
+        }
     }
 
     private Reruns reruns(Replays of) {
@@ -65,10 +90,9 @@ public final class Narrator {
 
     private Story story(Replays withoutBugs) {
         Violation violation = end.violation();
-        Optional<NearestPass.Found> pass =
-                new NearestPass(reruns(replays), schedule.events(), failing, violation).find();
-        FirstDifference difference = withoutBugs == null ? null : FirstDifference.between(failing,
-                reruns(withoutBugs).describe(schedule.events()), String.join(", ", schedule.header().bugs()));
+        Reruns variants = reruns(replays);
+        Optional<NearestPass.Found> pass = new NearestPass(variants, schedule.events(), failing, violation).find();
+        FirstDifference difference = difference(withoutBugs);
         Relevance relevance = new Relevance(failing, execution.end(violation));
         relevance.require(end.liveness() ? -1 : execution.end(violation));
         relevance.require(difference == null ? -1 : difference.event() - 1);
@@ -76,14 +100,15 @@ public final class Narrator {
         List<String> ending = new ArrayList<>();
         if (end.liveness() && execution.unanswered(violation) >= 0) {
             int last = relevance.follow(execution.unanswered(violation));
-            ending.add("The path of the unanswered command ends in step " + (last + 1) + ".");
+            ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
         }
         relevance.addLandmarks(violation, pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
         decisiveSetting(relevance.choose(Story.MAX_LINES)).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
-                .orElse("No passing execution was found near this one."));
+                .orElse("No passing execution was found near this one"
+                        + (variants.isExhausted() ? " (search limit reached)." : ".")));
         Set<Integer> told = relevance.choose(Story.MAX_LINES - 1 - ending.size());
         return new Story(violation.headline(),
                 tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
@@ -126,9 +151,9 @@ public final class Narrator {
                 .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS).map(setting -> {
                     long nanos = Long.parseLong(setting.text());
                     long longer = nanos * StepNotes.PROLONGATION;
-                    return !reruns.pass(schedule.events(), setting.about(), longer) ? null
-                            : "The setting " + setting.about() + " = " + Sentences.duration(nanos) + " matters: with "
-                                    + Sentences.duration(longer) + ", this schedule passes.";
+                    return !reruns.pass(schedule.events(), setting.about(), end.liveness() ? 0 : longer) ? null
+                            : "The setting " + setting.about() + " = " + Form.seconds(nanos) + " matters: with "
+                                    + Form.seconds(longer) + ", this schedule passes.";
                 }).filter(Objects::nonNull).findFirst();
     }
 }

@@ -140,7 +140,8 @@ final class NearestPass {
     /** Returns each step of a schedule without times, with each message or task that its node could handle instead. */
     private List<Map.Entry<Integer, Handover>> reorderings() {
         return IntStream.iterate(Math.min(events.size(), execution.size()) - 1, step -> step >= 0, step -> step - 1)
-                .filter(step -> !(events.get(step) instanceof At) && failing.of(step).weight() > 0).boxed()
+                .filter(step -> !(events.get(step) instanceof At) && failing.of(step).weight() > 0)
+                .limit(MAX_REORDERINGS).boxed()
                 .flatMap(step -> execution.record().messages().stream()
                         .filter(other -> other.sent() <= step && (other.ended() == 0 || other.ended() > step))
                         .map(ExecutionRecord.Message::delivery)
@@ -175,7 +176,9 @@ final class NearestPass {
         if (!reruns.pass(replacing(index))) {
             return null;
         } else if (stall instanceof Postpone late) {
-            return closest(micros -> replacing(index, new At(0, new Postpone(late.step(), micros))), late.micros(), 0);
+            return Objects.requireNonNullElseGet(
+                    closest(micros -> replacing(index, new At(0, new Postpone(late.step(), micros))), late.micros(), 0),
+                    () -> undelayed(late.step().owner(), reruns.describe(replacing(index))));
         }
         Sentences passing = reruns.describe(replacing(index));
         if (stall instanceof Preempt preempt && !preempt.place().equals(Deviations.AFTER_SEND)) {
@@ -188,7 +191,12 @@ final class NearestPass {
             return step < 0 || swap != null ? swap : new Found(passing,
                     failing.of(step).actor() + " is not preempted at " + preempt.place(), List.of(step));
         }
-        return swapped(failing, passing);
+        return Objects.requireNonNullElse(swapped(failing, passing),
+                undelayed(stall instanceof Hold hold ? hold.owner() : ((Preempt) stall).owner(), passing));
+    }
+
+    private static Found undelayed(String owner, Sentences passing) {
+        return new Found(passing, Sentences.name(owner) + " gets a processor sooner", List.of());
     }
 
     private boolean isOvertaken(int preempted) {
@@ -210,7 +218,7 @@ final class NearestPass {
     /** Narrows a wait down to the microsecond that decides, so that only neighboring steps change places. */
     private Found closest(IntFunction<List<Event>> by, int failingMicros, int passingMicros) {
         int middle = (failingMicros + passingMicros) / 2;
-        if (Math.abs(failingMicros - passingMicros) <= 1) {
+        if (Math.abs(failingMicros - passingMicros) <= 1 || reruns.isExhausted()) {
             return swapped(reruns.describe(by.apply(failingMicros)), reruns.describe(by.apply(passingMicros)));
         }
         return reruns.pass(by.apply(middle)) ? closest(by, failingMicros, middle) : closest(by, middle, passingMicros);

@@ -84,7 +84,9 @@ final class Relevance {
                 raise(step, OF_PREDECESSOR * sentences.of(step).weight());
             }
         }
-        int last = caused.stream().filter(step -> sentences.of(step).weight() == Sentences.OWN).max().orElse(command);
+        int last = caused.stream().filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed()
+                .max(Comparator.comparing((Integer step) -> execution.has(step, Kind.LOSS)).thenComparing(step -> step))
+                .orElse(command);
         require(last);
         return last;
     }

@@ -4,6 +4,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fault.End;
+import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
@@ -12,6 +13,8 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 
 /** Runs variants of a failing schedule. Its budget counts steps, so that a story does not depend on the machine. */
 final class Reruns {
@@ -37,11 +40,14 @@ final class Reruns {
         return pass(events, "", 0);
     }
 
-    /** @param setting the path of a setting that is prolonged to {@code nanos}, or an empty text */
+    /**
+     * @param setting the path of a setting that is prolonged, or an empty text
+     * @param nanos the time by which that may defer the violation
+     */
     boolean pass(List<Event> events, String setting, long nanos) {
         steps += START_STEPS;
         try {
-            return steps < MAX_STEPS && replays.run(withOvertime(events, 2 * nanos), new StepListener() {
+            return !isExhausted() && replays.passes(withOvertime(events, 2 * nanos), new StepListener() {
                 @Override
                 public void begins(World world) {
                     world.log().notes().begin(!setting.isEmpty(), setting);
@@ -52,21 +58,31 @@ final class Reruns {
                     world.log().notes().take();
                     steps++;
                 }
-            }) instanceof Outcome.Passed;
+            });
         } catch (HookError failed) {
             return false;
         }
     }
 
+    boolean isExhausted() {
+        return steps >= MAX_STEPS;
+    }
+
     private Schedule withOvertime(List<Event> events, long nanos) {
-        return new Schedule(header, events.stream().map(event -> At.plain(event) instanceof End
-                ? new At(event.atNanos() + OVERTIME_NANOS + nanos, new End())
-                : event).toList());
+        return new Schedule(header, events.stream().map(event -> {
+            if (event instanceof At at && at.event() instanceof Settle settle) {
+                return at.with(new Settle(settle.millis() + (int) TimeUnit.NANOSECONDS.toMillis(nanos)));
+            }
+            return At.plain(event) instanceof End ? new At(event.atNanos() + OVERTIME_NANOS + nanos, new End()) : event;
+        }).toList());
     }
 
     Sentences describe(List<Event> events) {
         AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
-        replays.run(new Schedule(header, events), execution);
+        if (replays.run(new Schedule(header, events), execution) instanceof Outcome.Rejected) {
+            throw new CancellationException("a variant of the schedule cannot be controlled");
+        }
+        steps += execution.size();
         return new Sentences(execution, violation);
     }
 }

@@ -127,7 +127,8 @@ public final class Sentences {
     /** Takes over the deeds of the node's last change of the same value, if that was a moment ago. */
     private void continueBurst(int step, String node, List<Note> done) {
         Integer last = bursts.put(List.of(node, done.get(0).about()), step);
-        if (last != null && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
+        if (last != null && of(last).deeds.size() < MAX_DEEDS
+                && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
             done.addAll(0, all.set(last, new Sentence(node, "", "", "", SILENT, List.of())).deeds);
         }
     }
@@ -162,7 +163,11 @@ public final class Sentences {
         Set<String> seen = new HashSet<>();
         // Of the log, one warning or else one line is enough.
         Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
-        done.stream().filter(deed -> (!isLog(deed) || deed == logged) && seen.add(deed.text())).forEach(deed -> {
+        for (Note deed : done) {
+            boolean mayRepeat = deed.kind() == Kind.CHANGE || deed.text().startsWith("sends ");
+            if (isLog(deed) && deed != logged || !seen.add(deed.text()) && !mayRepeat) {
+                continue;
+            }
             Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
             String verb = deed.text().replaceFirst("(?s)^(sends .* to |changes |sees ).*", "$1");
             if (last != null && verb.endsWith(" ") && last.text().startsWith(verb)
@@ -172,9 +177,9 @@ public final class Sentences {
             } else {
                 kept.add(deed);
             }
-        });
-        while (kept.size() > MAX_DEEDS) {
-            kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
+            if (kept.size() > MAX_DEEDS) {
+                kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
+            }
         }
         return kept;
     }

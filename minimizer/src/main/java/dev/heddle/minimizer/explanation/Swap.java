@@ -40,7 +40,8 @@ record Swap(int early, int late) {
                 }
             }
         }
-        return swaps.stream().max(Comparator.comparingInt(swap -> swap.rank(failing, passing, end))).orElse(null);
+        return swaps.stream().filter(swap -> swap.rank(failing, passing, end) > 0)
+                .max(Comparator.comparingInt(swap -> swap.rank(failing, passing, end))).orElse(null);
     }
 
     /** Prefers steps that both executions know, that concern each other, and that are in the application's code. */
@@ -52,7 +53,8 @@ record Swap(int early, int late) {
         boolean sameThread = failing.of(late).actor().equals(passing.of(early).actor())
                 && !(failing.execution().event(late) instanceof Deliver)
                 && !(passing.execution().event(early) instanceof Deliver);
-        return sameThread ? 0 : (inBoth ? 4 : 0) + (related ? 2 : 0) + (placed ? 1 : 0) + (faint ? 0 : 1);
+        return sameThread || !inBoth && !related ? 0
+                : (inBoth ? 4 : 0) + (related ? 2 : 0) + (placed ? 1 : 0) + (faint ? 0 : 1);
     }
 
     private static List<Integer> tellable(Sentences sentences) {

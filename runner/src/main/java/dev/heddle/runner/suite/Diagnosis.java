@@ -92,17 +92,18 @@ record Diagnosis(TestExecutor.Recorded failing, Story story, boolean passesSomeh
         if (!failing.trial().failedAs(examples.failing, test)) {
             return unexplained(executor, test, examples);
         }
+        boolean bySeed = examples.passing != null && shortest.deviations().isEmpty()
+                && executor.replay(shortest.withSeed(examples.passing.order().seed()), test).passed(test);
         Story story = Narrator.tell(
                 replays, null, shortest.schedule(test), failing.trial().failures().get(test).violation());
         List<String> remarks = new ArrayList<>();
-        if (story.passing().isEmpty() && examples.passing != null
-                && executor.replay(shortest.withSeed(examples.passing.order().seed()), test).passed(test)) {
+        if (bySeed) {
             remarks.add("It passes in the same order with another seed: the result depends on random numbers, or on"
                     + " the order of a hash table.");
         }
         failing.trial().failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
-        return new Diagnosis(failing, story, !story.passing().isEmpty() || examples.passing != null, remarks);
+        return new Diagnosis(failing, story, replays.hasPassed() || examples.passing != null, remarks);
     }
 
     /** Returns the story without its headline, and the remarks. */

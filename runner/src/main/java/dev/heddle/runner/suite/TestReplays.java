@@ -20,10 +20,24 @@ import java.util.List;
 import java.util.Set;
 
 /** The replays of one test, as the minimizer and the narrator need them. */
-record TestReplays(TestExecutor executor, String test) implements Experiment, Replays {
+final class TestReplays implements Experiment, Replays {
     /** The limits of minimizing one order. Time limits would make the result depend on the machine. */
     private static final int MAX_REPLAYS = 400;
     private static final long MAX_STEPS = 3_000_000;
+
+    private final TestExecutor executor;
+    private final String test;
+    private boolean passed;
+
+    TestReplays(TestExecutor executor, String test) {
+        this.executor = executor;
+        this.test = test;
+    }
+
+    /** Returns true if the test has passed in an order that minimizing has tried. */
+    boolean hasPassed() {
+        return passed;
+    }
 
     /** Returns an order with fewer deviations in which the test fails in the same way. */
     Order shortest(Trial failing) {
@@ -33,12 +47,14 @@ record TestReplays(TestExecutor executor, String test) implements Experiment, Re
                 steps.add(pending.id());
             }
         });
+        passed = fixed.passed(test);
         return fixed.failedAs(failing, test) ? fixed.order() : Order.of(Minimizer.shrink(this,
                 Passes.ofTest(List.copyOf(steps)), execution(failing),
                 Math.min(MAX_REPLAYS, MAX_STEPS / Math.max(1, failing.steps()))).schedule());
     }
 
     private Execution execution(Trial trial) {
+        passed |= trial.passed(test);
         Schedule schedule = trial.order().schedule(test);
         return !trial.failed(test) ? null : new Execution(List.of(TestProgram.NODE), schedule,
                 trial.failures().get(test).violation(), Collections.nCopies(schedule.events().size(), Step.UNRELATED));

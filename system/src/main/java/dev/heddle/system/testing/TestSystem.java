@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 final class TestSystem implements TargetSystem {
     /** The virtual time after which a test counts as hanging. */
     private static final long PATIENCE_MINUTES = 10;
+    private static final int MAX_REMEMBERED = 1_000;
 
     private final TestProgram program;
     private final String focus;
@@ -124,6 +125,7 @@ final class TestSystem implements TargetSystem {
     private void noteFailure(Throwable failure) {
         if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
             thrown.add(failure);
+            thrown.subList(0, Math.max(0, thrown.size() - MAX_REMEMBERED)).clear();
             world.log().notes().add(Note.Kind.FAILURE,
                     SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::place).violation().kind()), "");
         }

@@ -18,12 +18,12 @@ public aspect Noting {
     }
 
     @Advises(value = "akka.actor.StashSupport", method = "stash", optional = true)
-    before() : execution(void akka.actor.StashSupport.stash()) && within(akka.actor.StashSupport) {
+    after() returning : execution(void akka.actor.StashSupport.stash()) && within(akka.actor.StashSupport) {
         StoryAdvice.does("stashes the message");
     }
 
     @Advises(value = "akka.actor.typed.internal.StashBufferImpl", method = "stash", optional = true)
-    before() : execution(* akka.actor.typed..StashBufferImpl.stash(*)) {
+    after() returning : execution(* akka.actor.typed..StashBufferImpl.stash(*)) {
         StoryAdvice.does("stashes the message");
     }
 
