@@ -105,7 +105,7 @@ final class Frames {
             StackTraceElement[] stack = new Throwable().getStackTrace();
             return own(stack).filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName()))
                     .findFirst().map(frame -> new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(),
-                            stack[List.of(stack).indexOf(frame) - 1].getMethodName()))
+                            calleeOf(stack[List.of(stack).indexOf(frame) - 1])))
                     .orElse(Note.Site.NONE);
         });
     }
@@ -118,5 +118,12 @@ final class Frames {
                         && (frame.getDescriptor().endsWith("V") || !frame.getDescriptor().startsWith("()")
                                 || frame.getMethodName().contains("$")))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
+    }
+
+    /** Returns the name by which the application knows a method. The handlers of a monitor cannot have that name. */
+    private static String calleeOf(StackTraceElement frame) {
+        return frame.getClassName().equals(WaitCalls.class.getName())
+                ? frame.getMethodName().replace("await", "Object.wait").replace("signal", "Object.notify")
+                : frame.getMethodName();
     }
 }

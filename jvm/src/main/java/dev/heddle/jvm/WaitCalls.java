@@ -1,5 +1,7 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.time.Duration;
@@ -152,6 +154,10 @@ public final class WaitCalls {
     private static void notifyWaiters(Object lock, boolean all) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
+            if (StepNotes.current() != null
+                    && Frames.site(thread.process.jvm::isApplication).callee().startsWith("Object.")) {
+                StepNotes.current().add(Note.Kind.ACTION, all ? "calls notifyAll" : "calls notify", "");
+            }
             thread.process.jvm.locks.notifyWaiters(thread.process.jvm, lock, all);
         }
     }

@@ -26,7 +26,7 @@ public record Note(Kind kind, String text, String about, Site site) {
         /** A line of the log. The note is about its level. */
         LOG,
         WAIT,
-        /** The start of a handler. The note is about its actor. */
+        /** The start or the end of a handler. The note is about the actor that runs from then on. */
         ACTOR,
         /** A line of the application that has run. */
         LINE,

@@ -132,7 +132,11 @@ public final class AnnotatedExecution implements StepListener {
     private List<Note> changes(NodeChange node, World world, List<Note> others) {
         NodeView view = world.cluster().view(world.acted());
         List<Note> changes = new ArrayList<>();
-        if (view != null && node.before() != null) {
+        if (view != null && node.before() != null && node.before().up() && !node.before().shown()
+                && !node.before().fields().isEmpty()) {
+            // A process shows its state some steps after its start. It has not itself undone the former state.
+            changes.add(new Note(Kind.CHANGE, "runs again as a new process", "process", Note.Site.NONE));
+        } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
         }
         monitor.readings(world.cluster()).forEach((name, value) -> {

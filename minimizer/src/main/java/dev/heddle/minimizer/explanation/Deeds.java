@@ -73,19 +73,26 @@ final class Deeds {
         return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
                 && !execution.origin(handover).protocol()
                 || handover instanceof Deliver && SENDING.matcher(execution.origin(handover).site().callee()).matches()
-                        && !handover.owner().endsWith("deadLetterListener")
+                        && !handover.owner().matches(".*(deadLetterListener|log\\d+-\\w+)")
                 || execution.origin(handover).external();
     }
 
     /** Returns the deeds of a step in their order, each as a note whose text is the clause. */
     List<Note> of(int step) {
         List<Note> deeds = new ArrayList<>();
+        String owner = execution.owner(step);
+        String running = owner;
         for (Note note : execution.notes(step)) {
             if (step == end && AnnotatedExecution.fails(note, violation)) {
                 deeds.add(new Note(Kind.LOSS, "fails", "", new Note.Site(note.text().replaceFirst("[^@]*@?", ""), "")));
                 return deeds;
             }
-            Stream.ofNullable(deed(note, step)).forEach(deeds::add);
+            running = note.kind() == Kind.ACTOR ? note.about() : running;
+            Note deed = deed(note, step);
+            if (deed != null) {
+                boolean nested = !running.equals(owner) && running.contains("/") && note.kind() != Kind.LOG;
+                deeds.add(nested ? with(deed, deed.kind(), "so " + Sentences.name(running) + " " + deed.text()) : deed);
+            }
         }
         StepRecord record = execution.step(step);
         record.output().answers().forEach(
@@ -114,12 +121,14 @@ final class Deeds {
             case LOSS -> note.about().equals(LogLine.DISK) ? with(note, Kind.LOSS, "so " + note.text()) : note;
             case CHANGE, EVENT -> note;
             // The end of a node, an entity or a singleton has its own words.
-            case ACTION -> note.text().equals("stops")
-                    && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE)) ? null : note;
+            case ACTION -> note.text().matches("stops|calls stop .*")
+                    && !placed && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE)
+                            || note.text().startsWith("calls")) ? null : note;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.owner(step).endsWith(Sentences.JOURNAL)
                         ? null : creation(note);
-            case WRITE -> isWorthTelling(note, step) ? note : null;
+            case WRITE -> !isWorthTelling(note, step) ? null
+                    : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
             case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
             case LOG -> note.about().matches("DEBUG|TRACE|STACK") ? null : with(note,
                     note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG, "logs \"" + logged(note.text()) + '"');

@@ -189,7 +189,9 @@ final class NearestPass {
             // A preemption during which nobody else runs the application's code matters only as a delay.
             Found swap = step < 0 || !isOvertaken(step) ? swapped(failing, passing) : null;
             return step < 0 || swap != null ? swap : new Found(passing,
-                    failing.of(step).actor() + " is not preempted at " + preempt.place(), List.of(step));
+                    (execution.task(step) < 0 ? "" : "a task of ") + Sentences.name(preempt.owner())
+                            + " is not preempted at " + preempt.place(),
+                    List.of(step));
         }
         return Objects.requireNonNullElse(swapped(failing, passing),
                 undelayed(stall instanceof Hold hold ? hold.owner() : ((Preempt) stall).owner(), passing));

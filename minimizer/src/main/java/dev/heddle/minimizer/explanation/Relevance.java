@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.minimizer.EventShape;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
@@ -79,8 +80,12 @@ final class Relevance {
                     && !(execution.event(step) instanceof Fire fire && fire.occurrence() > 2)) {
                 caused.set(step);
                 actors.add(execution.owner(step));
+                execution.step(step).output().sent().forEach(sent -> actors.add(sent.owner()));
                 raise(step, sentences.of(step).weight());
             } else if (actors.contains(execution.owner(step))) {
+                String kind = EventShape.kind(((Command) execution.event(command)).text());
+                caused.set(step, execution.notes(step).stream()
+                        .anyMatch(note -> note.kind() == Kind.LOSS && note.text().contains(" " + kind)));
                 raise(step, OF_PREDECESSOR * sentences.of(step).weight());
             }
         }

@@ -201,9 +201,14 @@ public final class Sentences {
             return opening.isEmpty() ? actor + " runs" : opening;
         }
         List<String> parts = new ArrayList<>(clauses);
-        if (!opening.startsWith(actor + " ") && !parts.get(0).startsWith("so ")) {
-            parts.set(0, actor + " " + parts.get(0));
+        for (int i = 0; i < parts.size(); i++) {
+            // A clause that begins with "so" has its own subject.
+            boolean otherSubject = i == 0 ? !opening.startsWith(actor + " ") : clauses.get(i - 1).startsWith("so ");
+            if (otherSubject && !clauses.get(i).startsWith("so ")) {
+                parts.set(i, actor + " " + clauses.get(i));
+            }
         }
+        parts.set(0, opening.isEmpty() ? parts.get(0).replaceFirst("^so ", "") : parts.get(0));
         parts.addAll(0, opening.isEmpty() ? List.of() : List.of(opening));
         String last = parts.remove(parts.size() - 1);
         return parts.isEmpty() ? last : String.join(", ", parts) + (last.startsWith("so ") ? ", " : ", and ") + last;
@@ -274,7 +279,7 @@ public final class Sentences {
 
     /** Returns the text of a message, or only its kind if the text is long. The receiver's step has all of it. */
     static String brief(String text) {
-        return text.length() <= MAX_SENT_LENGTH || !text.matches("(?s)\\w+[({\\[].*")
+        return text.length() <= MAX_SENT_LENGTH || !text.matches("(?s)\\w+ ?[({\\[].*")
                 ? Excerpt.ofValue(text)
                 : EventShape.kind(text);
     }

@@ -13,7 +13,6 @@ import akka.dispatch.TaskInvocation;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.log.Note;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedProcess;
@@ -109,9 +108,7 @@ public final class ActorAdvice {
         ActorHost host = activity == null ? null : host(cell.dispatcher());
         if (host != null) {
             activity.enter(host.mailbox(cell).actor());
-            if (host.port.log().notes().areWanted() && activity.actor().endpoint() != null) {
-                host.port.log().notes().add(Note.Kind.ACTOR, "", activity.actor().endpoint().name());
-            }
+            StoryAdvice.switchesActor();
         }
     }
 
@@ -120,6 +117,7 @@ public final class ActorAdvice {
         Activity activity = Activity.current();
         if (activity != null && activity.actor() != null && activity.actor().cell() == cell) {
             activity.leave();
+            StoryAdvice.switchesActor();
         }
     }
 
@@ -168,6 +166,8 @@ public final class ActorAdvice {
         ActorHost host = host(cell.dispatcher());
         if (host != null && !host.runsTests()) {
             new FailureReports(host).threw(host.mailbox(cell).actor(), thrown);
+        } else {
+            StoryAdvice.threw(thrown);
         }
     }
 

@@ -11,7 +11,9 @@ import com.typesafe.config.ConfigValueType;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.StableText;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedThread;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,11 +34,27 @@ public final class StoryAdvice {
         StepNotes.note(kind, () -> SimulatedJvm.withoutEffect(() -> words.apply(texts)));
     }
 
+    /** Called when a handler begins or ends. A test kit's actors run within the handlers of their callers. */
+    static void switchesActor() {
+        StepNotes notes = StepNotes.current();
+        if (notes != null && SimulatedThread.currentOwner() != null) {
+            Note note = new Note(Note.Kind.ACTOR, "", SimulatedThread.currentOwner().name(), Note.Site.NONE);
+            notes.addLazily(() -> note);
+        }
+    }
+
+    /** Called when an exception leaves an actor of a test, which is no violation by itself. */
+    static void threw(Throwable thrown) {
+        if (isWanted()) {
+            note(Note.Kind.LOSS, texts -> "throws " + texts.normalise(StableText.of(thrown)));
+        }
+    }
+
     /** Called before an event is published, which may be the report of a lost message. */
     public static void publishes(Object event) {
         if (event instanceof AllDeadLetters dead && isWanted() && Texts.isOwn(dead.message())) {
             note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(dead.message())),
-                    texts.normalise(String.valueOf(dead.recipient()))));
+                    texts.normalise(dead.recipient() == null ? "" : dead.recipient().path().toString())));
         }
     }
 
