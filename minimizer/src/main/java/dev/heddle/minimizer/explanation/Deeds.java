@@ -13,6 +13,7 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.NodeState.DiskUse;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
@@ -47,6 +48,8 @@ final class Deeds {
     private final Map<String, Set<Object>> users = new HashMap<>();
     private final Set<String> written = new HashSet<>();
     private final Map<Integer, List<Message>> ended;
+    /** The last step in which each node goes down. Only the writes and syncs before that step matter. */
+    private final Map<String, Integer> lastCrashes = new HashMap<>();
 
     Deeds(AnnotatedExecution execution, Violation violation) {
         this.execution = execution;
@@ -55,6 +58,10 @@ final class Deeds {
         outline = new Outline(execution.record());
         ended = execution.record().messages().stream().collect(Collectors.groupingBy(message -> message.ended() - 1));
         for (int step = 0; step < execution.size(); step++) {
+            NodeChange node = execution.step(step).node();
+            if (node != null && !node.after().up()) {
+                lastCrashes.put(node.node(), step);
+            }
             for (Note note : execution.notes(step)) {
                 if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
                     uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
@@ -103,6 +110,9 @@ final class Deeds {
                 "", execution.placeOfThrow(step))));
         if (execution.isIntervention(step)) {
             addLosses(step, deeds);
+        }
+        if (step <= lastCrashes.getOrDefault(record.nodeName(), -1) && record.node().before() != null) {
+            addDiskUse(record.node().before().disk(), record.node().after().disk(), deeds);
         }
         return deeds;
     }
@@ -194,6 +204,15 @@ final class Deeds {
 
     static boolean isLocal(Deliver deliver) {
         return Event.nodeOf(deliver.message().from()).equals(deliver.message().receivingNode());
+    }
+
+    private static void addDiskUse(DiskUse before, DiskUse after, List<Note> deeds) {
+        if (after.written() > before.written()) {
+            deeds.add(plain(Kind.ACTION, "writes " + Quantity.of(after.written() - before.written(), "record")
+                    + (after.synced() == after.written() ? " with a sync" : " without a sync")));
+        } else if (after.synced() > before.synced()) {
+            deeds.add(plain(Kind.ACTION, "syncs " + Quantity.of(after.synced() - before.synced(), "record")));
+        }
     }
 
     /** Adds the messages and records that a fault has destroyed. */
