@@ -151,7 +151,8 @@ public final class Sentences {
             boolean routine = execution.isRoutine(fire) || isMachinery(fire) || fire.timer().matches("wake-up|main");
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
         } else if (event instanceof Run run) {
-            return origin.external() || runsApplication && !run.task().equals("start") ? OWN
+            boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
+            return origin.external() || resumesAtLine || runsApplication && !run.task().equals("start") ? OWN
                     : done.isEmpty() && !runsApplication ? SILENT : MINOR;
         }
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
