@@ -135,7 +135,8 @@ final class Deeds {
                     && !placed && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE)
                             || note.text().startsWith("calls")) ? null : note;
             case CREATION ->
-                execution.event(step) instanceof Command || execution.owner(step).endsWith(Sentences.JOURNAL)
+                execution.event(step) instanceof Command || execution.step(step).node() == null
+                        || execution.owner(step).endsWith(Sentences.JOURNAL)
                         ? null : creation(note);
             case WRITE -> !isWorthTelling(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
