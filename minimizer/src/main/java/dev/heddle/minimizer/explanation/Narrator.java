@@ -2,6 +2,7 @@ package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.log.StepNotes;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  */
 public final class Narrator {
     private static final int MAX_SETTINGS = 4;
+    private static final int MAX_STACKS = 3;
     /** A longer setting would make its test slow. */
     private static final long MAX_SETTING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -97,7 +99,7 @@ public final class Narrator {
         relevance.require(end.liveness() ? -1 : execution.end(violation));
         relevance.require(difference == null ? -1 : difference.event() - 1);
         pass.ifPresent(found -> found.decisive().forEach(relevance::require));
-        List<String> ending = new ArrayList<>();
+        List<String> ending = new ArrayList<>(stacks());
         if (end.liveness() && execution.unanswered(violation) >= 0) {
             int last = relevance.follow(execution.unanswered(violation));
             ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
@@ -113,6 +115,13 @@ public final class Narrator {
         return new Story(violation.headline(),
                 tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
                 pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()), ending, difference);
+    }
+
+    /** Returns the stacks of the threads of a deadlock. The violation itself names only their innermost frames. */
+    private List<String> stacks() {
+        return execution.record().steps().stream().flatMap(step -> step.output().log().stream())
+                .filter(line -> line.level().equals(LogLine.STACK) && !line.text().isEmpty()).limit(MAX_STACKS)
+                .map(line -> "The stack of " + Sentences.name(line.source()) + ": " + line.text()).toList();
     }
 
     private static IntStream tellable(Sentences sentences) {
