@@ -1,6 +1,7 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,11 @@ import java.util.stream.Stream;
  * @param details the explanation and the next steps; if the case passed, the limits of what it checked
  */
 public record CaseResult(Status status, String message, List<String> details) {
+    private static final int MAX_LINES = 200;
+    /** The numbers of lines that are shown from the beginning and from the end of a longer text. */
+    private static final int HEAD = 60;
+    private static final int TAIL = 20;
+
     /** The verdict on a case. A skipped case has neither passed nor failed. */
     public enum Status {
         PASSED,
@@ -31,7 +37,7 @@ public record CaseResult(Status status, String message, List<String> details) {
     static CaseResult failed(List<String> what, List<String> how, List<String> next) {
         List<String> details = new ArrayList<>(what.subList(1, what.size()));
         details.add("");
-        details.addAll(how);
+        details.addAll(folded(how));
         details.add("");
         details.addAll(next);
         return new CaseResult(Status.FAILED, what.get(0), details);
@@ -53,6 +59,16 @@ public record CaseResult(Status status, String message, List<String> details) {
 
     static List<String> replaying(String command) {
         return List.of("replay it alone:", "  " + command);
+    }
+
+    /** Shortens a long stack to its two ends. */
+    private static List<String> folded(List<String> lines) {
+        List<String> shown = new ArrayList<>(lines);
+        if (lines.size() > MAX_LINES) {
+            shown.subList(HEAD, lines.size() - TAIL).clear();
+            shown.add(HEAD, "\u2026 " + Quantity.of(lines.size() - HEAD - TAIL, "line") + " omitted");
+        }
+        return shown;
     }
 
     /** Returns this result with a line that names its report page. */
