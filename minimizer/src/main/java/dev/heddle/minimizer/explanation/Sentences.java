@@ -153,7 +153,7 @@ public final class Sentences {
         } else if (event instanceof Run run) {
             boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
             return origin.external() || resumesAtLine || runsApplication && !run.task().equals("start") ? OWN
-                    : done.isEmpty() && !runsApplication ? SILENT : MINOR;
+                    : !done.isEmpty() || runsApplication ? MINOR : own && run.task().equals("start") ? FAINT : SILENT;
         }
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
     }

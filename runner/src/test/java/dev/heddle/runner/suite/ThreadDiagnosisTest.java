@@ -18,11 +18,13 @@ class ThreadDiagnosisTest {
     void aDeadlockIsNamedHoweverTheTestFails() throws ClassNotFoundException {
         assertExplained("LockOrder", "hangs", "the test hangs.*deadlock: b waits for a at LockOrder.*a waits for b at");
         assertExplained("LockOrder", "timesOut", "deadlock: d waits for c at LockOrder.*c waits for d at");
+        assertExplained("LockOrder", "hangs", "stack of b: LockOrder.*stack of a: LockOrder");
     }
 
     @Test
     void aThreadThatStartsLateIsNamed() throws ClassNotFoundException {
         assertExplained("LateThread", "expectsTheOrderOfStarts",
-                "(\\d)\\. second starts.*first starts late.*It passes if this happens before step \\1: first starts");
+                "(\\d)\\. \\S+ +second starts.*\\d\\. \\S+ +first starts"
+                        + ".*It passes if this happens before step \\1: first starts");
     }
 }
