@@ -1,0 +1,68 @@
+package dev.heddle.akka;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.Heddle;
+import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.scenarios.Losses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a story names the place where something was lost, and the setting that decided the outcome. */
+class NotingTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            keep       | desk gets keep.*stashes.*Losses.java
+            keep-typed | keeper gets Order.*stashes.*Losses.java
+            dismiss    | clerk .*stops
+            dismiss    | Order.number=7.*dead letter
+            unknown    | no handler for unknown
+            ask        | clerk .*replies Order.number=8
+            flood      | drops an element.*DropHead
+            """)
+    void followsACommandToItsEnd(String command, String fact) throws IOException {
+        assertTells(fact, "desk", Losses::desk, "at 1s command c1 -> desk " + command + "\nat 2s settle 5s\n");
+    }
+
+    @Test
+    void namesTheSettingThatMatters() throws IOException {
+        assertTells("session.patience = 2s.*20s", "session", Losses::session, """
+                at 1s command c1 -> session open
+                at 6s end
+                """);
+    }
+
+    @Test
+    void namesALostFile() throws IOException {
+        assertTells("(?s)/var/lib/counter/value. lost.*It passes if.*power stays on", "file", Losses::file, """
+                at 1s crash server with power loss
+                at 2s recover server
+                at 3s end
+                """);
+    }
+
+    private void assertTells(String fact, String method, ScenarioSupplier scenario, String events) throws IOException {
+        Path file = Files.writeString(folder.resolve("loss.schedule"), """
+                heddle-schedule 2
+                target: %s#%s
+                nodes: 1
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                """.formatted(Losses.class.getName(), method) + events);
+        String story = assertThrows(AssertionError.class,
+                () -> Heddle.settings().schedule(file.toString()).check(scenario)).getMessage();
+        assertTrue(Pattern.compile(fact).matcher(story).find(), story);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.heddle.scenarios;
+
+import static dev.heddle.api.akka.Actors.node;
+
+import akka.actor.AbstractActorWithStash;
+import akka.actor.AbstractActorWithTimers;
+import akka.actor.ActorRef;
+import akka.actor.PoisonPill;
+import akka.actor.Props;
+import akka.actor.ReceiveTimeout;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.Patterns;
+import akka.stream.OverflowStrategy;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import dev.heddle.api.Fault;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+
+/** Scenarios that lose a command or a file. */
+public final class Losses {
+    private Losses() {}
+
+    record Order(int number) {}
+
+    /** An actor that never answers its client. Each command names the way in which it gets lost. */
+    static class Desk extends AbstractActorWithStash {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("keep", command -> stash())
+                    .matchEquals("keep-typed",
+                            command -> Adapter.spawn(getContext(), keeper(), "keeper").tell(new Order(7)))
+                    .matchEquals("dismiss", command -> {
+                        ActorRef clerk = clerk();
+                        clerk.tell(PoisonPill.getInstance(), getSelf());
+                        clerk.tell(new Order(7), getSelf());
+                    })
+                    .matchEquals("ask", command -> Patterns.ask(clerk(), new Order(7), Duration.ofSeconds(1)))
+                    .matchEquals("flood", command -> Source.range(1, 3).buffer(1, OverflowStrategy.dropHead())
+                            .runWith(Sink.never(), getContext().getSystem()))
+                    .match(Order.class, order -> getSender().tell(new Order(8), getSelf()))
+                    .build();
+        }
+
+        private ActorRef clerk() {
+            return getContext().actorOf(Props.create(Desk.class, Desk::new), "clerk");
+        }
+    }
+
+    /** An actor whose work takes longer than its configured timeout. */
+    static class Session extends AbstractActorWithTimers {
+        boolean expired;
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("open", command -> {
+                        getTimers().startSingleTimer("work", "close", Duration.ofSeconds(4));
+                        getContext().setReceiveTimeout(
+                                getContext().getSystem().settings().config().getDuration("session.patience"));
+                    })
+                    .matchEquals("close", command -> getContext().cancelReceiveTimeout())
+                    .match(ReceiveTimeout.class, timeout -> expired = true)
+                    .build();
+        }
+    }
+
+    private static Behavior<Order> keeper() {
+        return Behaviors.withStash(1, stash -> Behaviors.receiveMessage(order -> {
+            stash.stash(order);
+            return Behaviors.same();
+        }));
+    }
+
+    public static Scenario desk() {
+        var desk = node("desk", n -> new Desk());
+        List<String> commands = List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown");
+        return Scenario.of(desk).clientsSend(desk, rng -> commands.get(rng.between(0, commands.size() - 1)))
+                .check(Property.answersEachCommand(Duration.ofSeconds(5)));
+    }
+
+    public static Scenario session() {
+        var session = node("session", n -> new Session());
+        return Scenario.of(session).config("session.patience = 2s")
+                .clientsSend(session, rng -> "open")
+                .never("expired", s -> s.of(session).expired);
+    }
+
+    /** Returns a server that does not force its files to the disk, and relies on them after a restart. */
+    public static Scenario file() {
+        var starts = Scenario.standIn(IntSupplier.class, () -> new AtomicInteger()::getAndIncrement);
+        return Scenario.processes(Scenario.process("server", arguments -> {
+            Path folder = Files.createDirectories(Path.of("/var/lib/counter"));
+            boolean first = starts.client().getAsInt() == 0;
+            // A power loss spares some writes, but hardly all of these.
+            for (int i = 0; i < 8; i++) {
+                Path file = folder.resolve("value" + i);
+                Integer.parseInt(Files.readString(first ? Files.writeString(file, "1") : file));
+            }
+            Thread.sleep(60_000);
+        })).uses(starts).tolerates(Fault.CRASH, Fault.STORAGE, Fault.OUTAGE)
+                .sometimes("started", s -> true);
+    }
+}
