@@ -7,7 +7,7 @@ says log, "mkdir -p src/test/heddle && cp -i $run/minimized.schedule $name"
 // The reports are written before the build fails.
 def xml = new File(basedir, 'target/heddle-reports/TEST-com.example.ShopScenario.xml').text
 says xml, 'failures="1"'
-says xml, 'left 0 -&gt; -1'
+says xml, 'left from 0 to -1'
 def found = new File(basedir, "$run/minimized.schedule").text
 def kept = new File(basedir, name).text
 // The page shows the command of this build, not that of the JVM which made the page.
@@ -18,10 +18,10 @@ def second = log.substring(log.indexOf('Building finds', log.indexOf('Building f
 says second, '1 failure; see above, and the reports in target/heddle-reports'
 // The third build replays what the second kept, and gets no further.
 def third = log.substring(log.lastIndexOf('Building finds'))
-says third, name + ': nothing-oversold violated by warehouse'
-says third, 'warehouse left: 0 -> -1'
+says third, name + ': nothing-oversold violated by warehouse: warehouse has left=-1'
+says third, 'left from 0 to -1'
 // It tells of it what the goal fuzz told of its find, and where it can be looked at.
-says third, '# nothing-oversold is violated: warehouse has left=-1.'
+says third, 'It passes if'
 says third, 'replay it alone:'
 says third, 'look at it: target/heddle/ShopScenario-nothing-oversold-1.schedule.html'
 assert new File(basedir, 'target/heddle/ShopScenario-nothing-oversold-1.schedule.html').text.contains('Heddle report')

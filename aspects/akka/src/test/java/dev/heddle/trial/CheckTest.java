@@ -61,7 +61,7 @@ class CheckTest {
             return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
         }));
         assertTrue(error.getMessage().startsWith("spills violated by glass: glass has drops=4"), error.getMessage());
-        assertTrue(error.getMessage().contains("# spills is violated"), error.getMessage());
+        assertTrue(error.getMessage().contains("drops from 3 to 4"), error.getMessage());
         assertEquals(CheckTest.class.getName(), error.getStackTrace()[0].getClassName());
         Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".throwsTheStoryAtTheCallersLine");
         assertTrue(Files.exists(folder.resolve("minimized.schedule")), folder.toString());

@@ -153,12 +153,12 @@ class HeddleTestTest {
     }
 
     @Test
-    void violationFailsWithMinimizedTraceAndAdviceForAnyWorkerCount() throws IOException {
+    void violationFailsWithStoryAndAdviceForAnyWorkerCount() throws IOException {
         Path folder = Path.of("target/heddle/" + Breaks.class.getName() + ".neverSpills");
         Said said = only(run(Breaks.class));
         assertHas(said, TestExecutionResult.Status.FAILED,
                 "never-spills violated by glass: glass has drops=4",
-                "found by GlassScenario in execution ", "1-minimal", "glass gets pour from ", "drops 3 -> 4",
+                "found by GlassScenario in execution ", "1-minimal", "glass gets pour from ", "drops from 3 to 4",
                 "mkdir -p src/test/nowhere && cp -i " + folder.resolve("minimized.schedule")
                         + " src/test/nowhere/GlassScenario-never-spills-1.schedule",
                 "mvn test -Dtest='" + Breaks.class.getName() + "#neverSpills' -Dheddle.schedule=");
@@ -245,7 +245,8 @@ class HeddleTestTest {
         assertTrue(all.get(0).message().startsWith("spills-again.schedule: never-spills violated by glass: "),
                 all.get(0).message());
         assertHas(all.get(0), TestExecutionResult.Status.FAILED,
-                "when src/test/corpora/kept/spills-again.schedule is replayed", "drops 3 -> 4", "-Dheddle.schedule=");
+                "when src/test/corpora/kept/spills-again.schedule is replayed", "drops from 3 to 4",
+                "-Dheddle.schedule=");
         assertHas(all.get(1), TestExecutionResult.Status.SUCCESSFUL);
     }
 

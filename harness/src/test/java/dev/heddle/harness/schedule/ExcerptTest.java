@@ -24,7 +24,7 @@ class ExcerptTest {
     @Test
     void aChangeWithinALongValueShowsOnlyItsPlace() {
         String before = "x".repeat(500) + "offset=3" + "y".repeat(500);
-        String change = Excerpt.ofChange(before, before.replace('3', '4'));
-        assertTrue(change.matches(".{1,70}offset=3.{1,40} -> .{1,70}offset=4.{1,40}"), change);
+        String excerpt = Excerpt.contrasted(before.replace('3', '4'), before);
+        assertTrue(excerpt.matches(".{1,70}offset=4.{1,40}"), excerpt);
     }
 }

@@ -95,6 +95,11 @@ record CliRun(int exit, String out, String err) {
         return (Map<?, ?>) json(out);
     }
 
+    /** Returns the lines of the story of a run with {@code --json}. */
+    List<String> story() {
+        return ((List<?>) json().get("story")).stream().map(String.class::cast).toList();
+    }
+
     static Object json(String text) {
         try (JsonParser parser = new JsonFactory().createParser(text)) {
             parser.nextToken();

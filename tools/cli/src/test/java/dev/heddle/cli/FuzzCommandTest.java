@@ -42,6 +42,8 @@ class FuzzCommandTest {
         assertTrue(run.out().startsWith("seed 7: toy with greedy-45\n"), run.out());
         assertTrue(run.out().contains("fair-share violated by "), run.out());
         assertTrue(run.out().contains("repeats in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("greeted from 1 to 2"), run.out());
+        assertFalse(run.out().contains("fewer nodes"), run.out());
         assertTrue(run.out().contains("\nminimized to "), run.out());
         assertTrue(run.out().endsWith(" replay " + schedule.resolveSibling("minimized.schedule") + "\n"), run.out());
         assertEquals("", run.err());
@@ -208,7 +210,7 @@ class FuzzCommandTest {
             assertEquals(invariant, small.header().violation().split(" ")[0]);
             assertTrue(small.deliveries() < found.deliveries(), small.length() + " of " + found.length());
             assertTrue(Files.readString(folder.resolve("minimized" + number + ".trace"))
-                    .contains("# " + invariant + " is violated: "));
+                    .contains("# " + invariant + " violated"));
             assertTrue(page.contains("<br>minimized: " + small.length() + ", <a href=\"minimized" + number
                     + ".schedule\"><code>minimized" + number + ".schedule</code></a>"), page);
         }
@@ -412,7 +414,8 @@ class FuzzCommandTest {
         Path folder = out.resolve("toy-odd-one-out-7");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().contains("\nminimized to "), run.out());
-        assertTrue(run.err().contains("heddle: minimized.trace could not be generated: "), run.err());
+        assertTrue(run.out().contains("No explanation was found: a replay has failed"), run.out());
+        assertTrue(Files.exists(folder.resolve("minimized.trace")));
         assertTrue(Files.exists(folder.resolve("minimized.schedule")));
         assertTrue(Files.exists(folder.resolve("summary.json")));
     }

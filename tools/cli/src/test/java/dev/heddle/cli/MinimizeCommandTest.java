@@ -62,7 +62,7 @@ class MinimizeCommandTest {
 
     @Test
     void removesUnnecessaryEvents() throws IOException {
-        CliRun run = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
+        CliRun run = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS), "--verbose");
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         String minimized = result("toy-greedy-45-7");
@@ -75,9 +75,9 @@ class MinimizeCommandTest {
         assertTrue(run.out().endsWith("replay " + out.resolve("toy-greedy-45-7/minimized.schedule") + "\n"), run.out());
         String trace = Files.readString(out.resolve("toy-greedy-45-7/minimized.trace"));
         assertTrue(trace.contains("greeted: 1 -> 2"), trace);
-        assertTrue(trace.contains("# 1-2. n1, n2 start.\n"), trace);
+        assertTrue(trace.contains("greeted from 1 to 2"), trace);
         assertEquals(List.of(), trace.lines().filter(line -> line.endsWith(" ")).toList(), "nothing follows on a line");
-        assertTrue(trace.contains("# fair-share is violated: "), trace);
+        assertTrue(trace.contains("# fair-share violated by "), trace);
         Path page = out.resolve("toy-greedy-45-7/report.html");
         assertTrue(run.out().contains("see it in " + page + "\n"), run.out());
         assertTrue(Files.readString(page).contains("\"name\":\"minimized\""), "the minimized schedule is shown");

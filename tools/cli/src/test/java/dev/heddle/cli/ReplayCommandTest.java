@@ -57,6 +57,14 @@ class ReplayCommandTest {
     }
 
     @Test
+    void theStoryIsToldUnlessItIsTurnedOff() {
+        String story = String.join("\n", replay(violating, "--json").story().stream().skip(1).toList());
+        assertTrue(story.contains("greeted from 1 to 2"), story);
+        assertTrue(replay(violating).out().contains(story));
+        assertEquals(List.of(), replay(violating, "--json", "--no-story").story());
+    }
+
+    @Test
     void theRecordedViolationOccurs() {
         CliRun run = replay(violating);
         assertEquals(ExitCode.VIOLATION, run.exit());
@@ -179,8 +187,8 @@ class ReplayCommandTest {
         replay(violating, "--trace", two);
         String trace = Files.readString(one);
         assertTrue(trace.startsWith("heddle-schedule 1\ntarget: toy\n"), trace);
-        assertTrue(trace.contains("\n\n# 1-3. n1, n2, n3 start.\n"), trace);
-        assertTrue(trace.contains("\n# fair-share is violated: "), trace);
+        assertTrue(trace.contains("\n\n# fair-share violated by "), trace);
+        assertTrue(trace.contains("greeted from 1 to 2"), trace);
         assertTrue(trace.contains("\nboot n1\n  n1 up: true\n"), trace);
         assertTrue(trace.endsWith("deliver n3 -> n1 hello #1\n  n1 greeted: 1 -> 2\n"), trace);
         assertEquals(trace, Files.readString(two));

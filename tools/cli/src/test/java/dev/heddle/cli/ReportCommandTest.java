@@ -56,7 +56,7 @@ class ReportCommandTest {
         String html = Files.readString(page);
         assertTrue(html.contains("\"invariant\":\"fair-share\""), html);
         assertTrue(html.contains("\"name\":\"greedy\",\"difference\":null"), html);
-        assertTrue(html.contains("fair-share is violated"), html);
+        assertTrue(html.contains("greeted from 1 to 2"), html);
         assertTrue(html.contains("replay " + file), html);
     }
 
