@@ -32,6 +32,7 @@
     <module>tools/junit</module>
     <module>aspects/akka</module>
     <module>aspects/pekko</module>
+    <module>checks/story-files</module>
     <module>raft-target</module>
     <module>examples/protocols</module>
     <module>tools/cli</module>
@@ -191,6 +192,11 @@
         <groupId>org.scala-sbt</groupId>
         <artifactId>test-interface</artifactId>
         <version>1.0</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-story-files</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
@@ -431,6 +437,7 @@
       <modules>
         <module>checks/libraries</module>
         <module>checks/known-bugs</module>
+        <module>checks/stories</module>
         <module>checks/opendaylight</module>
         <module>checks/opendaylight-ownership</module>
         <module>checks/conformance</module>

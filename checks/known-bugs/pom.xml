@@ -13,7 +13,7 @@
   <name>Heddle: example known bugs</name>
 
   <properties>
-    <test.tier>any() | none()</test.tier>
+    <test.tier>!story</test.tier>
     <oldest.akka.version>2.6.0</oldest.akka.version>
     <middle.akka.version>2.6.14</middle.akka.version>
   </properties>
@@ -40,6 +40,11 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-persistence-typed_${scala.binary.version}</artifactId>
       <version>${akka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-story-files</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -40,6 +40,11 @@
       <artifactId>heddle-akka</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-story-files</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -35,6 +35,11 @@
       <artifactId>heddle-raft-invariants</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-story-files</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -33,5 +33,10 @@
       <artifactId>heddle-pekko</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-story-files</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -25,6 +25,11 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-story-files</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

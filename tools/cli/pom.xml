@@ -109,6 +109,11 @@
       <artifactId>junit-pioneer</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-story-files</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

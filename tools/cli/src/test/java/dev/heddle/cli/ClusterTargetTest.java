@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +26,10 @@ class ClusterTargetTest {
     private Path folder;
 
     @Test
+    @Tag("story")
     void shortStabilityGivesTwoSingletons() throws IOException {
         Path schedule = SCHEDULES.resolve("uneven-links.schedule");
-        assertEquals(ExitCode.VIOLATION, distribution("replay", schedule.toString()).exit());
+        checkedStory(schedule);
 
         Path recommended = folder.resolve("recommended.schedule");
         Files.writeString(recommended, Files.readString(schedule).replace("\"1s\"", "\"20s\""));
@@ -35,20 +37,31 @@ class ClusterTargetTest {
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
+    @Test
+    @Tag("story")
+    void manyPartitionsAreExplainedInFifteenLines() {
+        List<String> story = checkedStory(SCHEDULES.resolve("eleven-events.schedule"));
+        assertTrue(story.size() <= 15, story.toString());
+    }
+
     /** Defects of Akka and Pekko, see docs/finds.md. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            rolling-update | n3 gets HandOverDone from n1.*n3 runs: . singleton job
-            second-failure | n3 resolver: DownIndirectlyConnected .n1, n2.
-            two-crashes | resolver: DownIndirectlyConnected
+            rolling-update | n3\\S* gets HandOverDone from n1.*n3 .*starts the singleton job
+            second-failure | n3 .*resolver down n1, n2 .DownIndirectlyConnected
+            two-crashes | resolver .*DownIndirectlyConnected
             """)
-    void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) throws Exception {
-        Path schedule = SCHEDULES.resolve(defect + ".schedule");
-        Path trace = folder.resolve("trace");
-        CliRun run = distribution("replay", schedule.toString(), "--trace", trace.toString());
+    @Tag("story")
+    void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) {
+        List<String> story = checkedStory(SCHEDULES.resolve(defect + ".schedule"));
+        assertTrue(story.size() <= 15 && story.toString().matches(".*" + decision + ".*"), story.toString());
+    }
+
+    private static List<String> checkedStory(Path schedule) {
+        CliRun run = distribution("replay", schedule.toString(), "--json");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        List<String> story = Files.readAllLines(trace).stream().filter(line -> line.matches("# \\d.*")).toList();
-        assertTrue(story.size() < 15 && story.toString().matches(".*" + decision + ".*"), story.toString());
+        StoryFile.check(schedule, run.story());
+        return run.story();
     }
 
     @ParameterizedTest

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,7 @@ class YardsticksTest {
         "raft-58b, raft-58b, 28, 8", "raft-42, raft-42, 39, 16", "raft-66, raft-66, 29, 10", "raft-62, raft-62, 10, 4",
         "raft-62-leader-completeness, raft-62, 13, 5"
     })
+    @Tag("story")
     void eachScheduleFailsOnlyWithItsBug(String name, String bug, int deliveries, int externals) {
         String file = FOLDER.resolve(name + ".schedule").toString();
         Schedule schedule = ScheduleFile.read(file).schedule();
@@ -35,8 +38,9 @@ class YardsticksTest {
         assertTrue(schedule.deliveries() <= deliveries, schedule.deliveries() + " deliveries");
         assertTrue(schedule.externals() <= externals, schedule.externals() + " externals");
 
-        CliRun strict = distribution("replay", file);
+        CliRun strict = distribution("replay", file, "--json");
         assertEquals(ExitCode.VIOLATION, strict.exit(), strict.toString());
+        StoryFile.check(Path.of(file), strict.story());
         CliRun right = distribution("replay", file, "--lenient", "--bug", "none");
         assertEquals(ExitCode.NOT_REPRODUCED, right.exit(), right.toString());
     }

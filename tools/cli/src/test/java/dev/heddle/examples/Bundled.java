@@ -36,8 +36,10 @@ import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.pass.Passes;
+import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
+import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,11 +174,11 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         }
     }
 
-    /** Asserts that each saved schedule reproduces its recorded violation, and passes with its bug off. */
+    /** Asserts that each saved schedule reproduces its violation and its story, and passes with its bug off. */
     static void keptSchedulesReplay(String folder) throws IOException, ScheduleException {
         List<Path> files;
         try (Stream<Path> all = Files.list(Path.of("../..", folder, "schedules"))) {
-            files = all.sorted().toList();
+            files = all.filter(file -> file.toString().endsWith(".schedule")).sorted().toList();
         }
         assertFalse(files.isEmpty(), folder);
         for (Path file : files) {
@@ -186,6 +188,9 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                 Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
                 assertTrue(outcome instanceof Outcome.Violated v
                         && v.violation().sameShape(header.violation()), file + ": " + outcome);
+                TargetFactory factory = factory(header.target());
+                StoryFile.check(file, ResolvedTarget.open(() -> factory, header, "")
+                        .story(schedule, ((Outcome.Violated) outcome).violation()).lines());
             }
             if (header.bugs().isEmpty()) {
                 continue;

@@ -1,5 +1,6 @@
 package dev.heddle.examples;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Verifies the claims in examples/protocols/dining-philosophers/README.md. */
@@ -15,6 +16,7 @@ class DiningPhilosophersTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/dining-philosophers");
     }

@@ -21,6 +21,7 @@ class FailoverTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failover");
     }

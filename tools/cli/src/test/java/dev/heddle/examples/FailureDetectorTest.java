@@ -21,6 +21,7 @@ class FailureDetectorTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failure-detector");
     }

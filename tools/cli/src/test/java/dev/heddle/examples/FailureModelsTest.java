@@ -62,6 +62,7 @@ class FailureModelsTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failure-models");
     }

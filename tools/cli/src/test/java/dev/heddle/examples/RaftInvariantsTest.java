@@ -63,6 +63,7 @@ class RaftInvariantsTest {
 
     /** The saved schedules cover bugs that fuzzing rarely finds. */
     @Test
+    @Tag("story")
     void savedSchedulesReproduceTheirBugs() throws IOException, ScheduleException {
         Bundled.keptSchedulesReplay("raft-target");
     }

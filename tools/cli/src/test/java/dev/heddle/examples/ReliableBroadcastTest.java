@@ -24,6 +24,7 @@ class ReliableBroadcastTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/reliable-broadcast");
     }

@@ -24,6 +24,7 @@ class TwoPhaseCommitTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/two-phase-commit");
     }

@@ -96,15 +96,18 @@ public final class KnownBugs {
 
     /** Replays the saved schedule of a cluster scenario against the given Akka version. */
     Outcome replay(String scenario, String version) throws IOException, ScheduleException {
-        Schedule schedule = ScheduleFormat.read(
-                build.resolveSibling("schedules").resolve(scenario + ".schedule"), Faults.VOCABULARY);
+        Schedule schedule = ScheduleFormat.read(scheduleOf(scenario), Faults.VOCABULARY);
         Target target = targets(scenario, version).create(schedule.header());
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             return replayer.strict(schedule, StepListener.NONE).outcome();
         }
     }
 
-    private TargetFactory targets(String scenario, String version) throws IOException {
+    Path scheduleOf(String scenario) {
+        return build.resolveSibling("schedules").resolve(scenario + ".schedule");
+    }
+
+    TargetFactory targets(String scenario, String version) throws IOException {
         TargetClassPath targetPath = versions.get(version);
         if (targetPath == null) {
             targetPath = TargetClassPath.open(classPath(version), KnownBugs.class.getClassLoader());

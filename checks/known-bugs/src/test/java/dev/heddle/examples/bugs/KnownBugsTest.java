@@ -3,10 +3,17 @@ package dev.heddle.examples.bugs;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -38,5 +45,18 @@ class KnownBugsTest {
         if (bug.unaffected() != null) {
             assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
         }
+    }
+
+    /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
+    @ParameterizedTest
+    @MethodSource("ofClusters")
+    @Tag("story")
+    void clusterHasItsSavedStory(KnownBug bug) throws Exception {
+        Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, SEARCH.replay(bug.scenario(), bug.affected()));
+        Path file = SEARCH.scheduleOf(bug.scenario());
+        Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
+        TargetFactory targets = SEARCH.targets(bug.scenario(), bug.affected());
+        StoryFile.check(file,
+                ResolvedTarget.open(() -> targets, schedule.header(), "").story(schedule, end.violation()).lines());
     }
 }

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.storyfiles.StoryFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("story")
 class OwnershipTest {
 
     @Test
@@ -14,5 +17,6 @@ class OwnershipTest {
                 .schedule("schedules/stale-owner.schedule")
                 .check(OwnershipScenario::scenario));
         assertTrue(found.getMessage().contains("one-owner violated"), found.getMessage());
+        StoryFile.check(found);
     }
 }

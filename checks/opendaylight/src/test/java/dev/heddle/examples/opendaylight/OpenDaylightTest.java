@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.storyfiles.StoryFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the saved schedules reproduce the defects described in the README. */
+@Tag("story")
 class OpenDaylightTest {
     @Test
     void countsVotesOfEarlierTerms() {
@@ -29,5 +32,6 @@ class OpenDaylightTest {
         AssertionError found = assertThrows(AssertionError.class,
                 () -> Heddle.settings().schedule(file).check(scenario));
         assertTrue(found.getMessage().contains(invariant + " violated by"), found.getMessage());
+        StoryFile.check(found);
     }
 }

@@ -17,6 +17,7 @@ import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.pekko.Actors;
+import dev.heddle.storyfiles.StoryFile;
 import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -80,9 +81,10 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("story")
     void findsThatNobodyTakesOverWithoutAResolver() {
-        finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
-                .tolerates(CRASH).check(staysAvailable(Duration.ofSeconds(40))));
+        StoryFile.check(finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
+                .tolerates(CRASH).check(staysAvailable(Duration.ofSeconds(40)))));
     }
 
     @Test
@@ -135,17 +137,19 @@ class ClusterTest {
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
+    @Tag("story")
     void findsASeatThatForgetsItsCustomer() {
-        finds("sold-once violated", () -> seats(Seat::inMemory));
+        StoryFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
     }
 
     private static void passes(ScenarioSupplier scenario) {
         Heddle.settings().executions(5).check(scenario);
     }
 
-    private static void finds(String violation, ScenarioSupplier scenario) {
+    private static AssertionError finds(String violation, ScenarioSupplier scenario) {
         AssertionError found =
                 assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("5s").check(scenario));
         assertTrue(found.getMessage().contains(violation), found.getMessage());
+        return found;
     }
 }

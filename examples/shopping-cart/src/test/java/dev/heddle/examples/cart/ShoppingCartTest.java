@@ -14,6 +14,7 @@ import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.examples.cart.ShoppingCart.AddItem;
+import dev.heddle.storyfiles.StoryFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -55,12 +56,14 @@ class ShoppingCartTest {
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
+    @Tag("story")
     void findsASnapshotThatChangesWhileItIsSaved() {
-        finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE));
+        StoryFile.check(finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE)));
     }
 
-    private static void finds(String violation, ScenarioSupplier scenario) {
+    private static AssertionError finds(String violation, ScenarioSupplier scenario) {
         AssertionError found = assertThrows(AssertionError.class, () -> Heddle.check(scenario));
         assertTrue(found.getMessage().contains(violation), found.getMessage());
+        return found;
     }
 }

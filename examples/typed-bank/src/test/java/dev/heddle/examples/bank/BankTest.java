@@ -29,6 +29,8 @@ import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.pass.Passes;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.storyfiles.StoryFile;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.ScenarioTargets;
 import java.io.File;
@@ -117,14 +119,17 @@ class BankTest {
     }
 
     @Test
+    @Tag("story")
     void savedSchedulesReproduceAViolation() throws IOException, ScheduleException {
         try (Stream<Path> files = Files.list(FOLDER.resolve("schedules"))) {
-            for (Path file : files.sorted().toList()) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".schedule")).sorted().toList()) {
                 Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
                 Target target = target(schedule.header().nodes(), schedule.header().bugs());
                 try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
                     Outcome outcome = replayer.strict(schedule, (action, world) -> {}).outcome();
-                    assertInstanceOf(Outcome.Violated.class, outcome, file + ": " + outcome);
+                    Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, outcome, file + ": " + outcome);
+                    StoryFile.check(file, ResolvedTarget.open(() -> TARGETS, schedule.header(), "")
+                            .story(schedule, end.violation()).lines());
                 }
             }
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.api.Check;
+import dev.heddle.storyfiles.StoryFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -19,12 +20,14 @@ class WebShopTest {
 
     @Test
     @Tag("long")
+    @Tag("story")
     void chargesTwiceWithoutAKey() {
         assertFails("charged-twice", () -> replaying("charged-twice").check(WebShopScenario::noKey));
     }
 
     @Test
     @Tag("long")
+    @Tag("story")
     void countsTwiceIfTheOffsetIsSavedLater() {
         assertFails("each-sale-once", () -> replaying("counted-twice").check(WebShopScenario::atLeastOnce));
     }
@@ -34,7 +37,8 @@ class WebShopTest {
     }
 
     private static void assertFails(String property, Executable check) {
-        String message = assertThrows(AssertionError.class, check).getMessage();
-        assertTrue(message.contains(property + " violated"), message);
+        AssertionError found = assertThrows(AssertionError.class, check);
+        assertTrue(found.getMessage().contains(property + " violated"), found.getMessage());
+        StoryFile.check(found);
     }
 }

@@ -1,0 +1,15 @@
+leader-completeness violated by n2, n1: n2, leader of term 2, lacks 1:(compacted) at index 2, which n1 had committed in term 1
+   8. n1 gets append w1 from c1, adds 1:append w1 to log, and sends AppendEntries to n2, n3 (line 199)  RaftActor.java:102
+   9. n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1] leaderCommit=0} from n1, changes leader from none to n1, adds 1:append w1 to log, sends AppendEntriesReply to n1, and sets the timer ElectionTimeout to 221ms  Raft.java:49
+  10. n1 gets AppendEntriesReply{term=1 follower=n2 success=true matchIndex=1} from n2, changes log from [1:append w1] to snapshot 1:1 [], commitIndex from 0 to 1, lastApplied from 0 to 1, replaces 1/0 by 2/1 in progress, and answers c1 with Committed{index=1}  Raft.java:53
+  12. n1 gets its timer Retry after 50ms, and sends InstallSnapshot to n3                             RaftActor.java:199
+  14. n1 gets InstallSnapshotReply{term=1 follower=n3 lastIndex=1 installed=true nextOffset=0} from n3, and replaces 1/0 by 2/1 in progress  Raft.java:66
+  16. n1 gets append w2 from c1, changes log from snapshot 1:1 [] to snapshot 1:1 [1:append w2], and sends AppendEntries to n2, n3 (line 199)  RaftActor.java:102
+  17. n3 gets AppendEntries{term=1 leader=n1 prevLogIndex=1 prevLogTerm=1 entries=[1:append w2] leaderCommit=1} from n1, changes log from snapshot 1:1 [] to snapshot 1:1 [1:append w2], and sends AppendEntriesReply to n1  Raft.java:49
+  18. n1 gets AppendEntriesReply{term=1 follower=n3 success=true matchIndex=2} from n3, changes log from snapshot 1:1 [1:append w2] to snapshot 2:1 [], commitIndex from 1 to 2, lastApplied from 1 to 2, replaces 2/1 by 3/2 in progress, and answers c1 with Committed{index=2}  Membership.java:30
+  19. n3 gets InstallSnapshot{term=1 leader=n1 lastIndex=1 lastTerm=1 members=[n1, n2, n3] offset=0 data=0 w1\n done=true} from n1, changes log from snapshot 1:1 [1:append w2] to snapshot 1:1 [], and sends InstallSnapshotReply to n1  StateWriter.java:50
+  20. n2 gets its timer ElectionTimeout after 221ms, changes role from Follower to Candidate, term from 1 to 2, votedFor from n1 to n2, leader from n1 to none, adds n2 to votes, and sends RequestVote to n1, n3  Log.java:102
+  21. n3 gets RequestVote{term=2 candidate=n2 lastLogIndex=1 lastLogTerm=1} from n2, changes term from 1 to 2, votedFor from none to n2, leader from n1 to none, and sends VoteReply{term=2 voter=n3 granted=true} to n2  Terms.java:34
+  22. n2 gets VoteReply{term=2 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n2, removes n2 from votes, changes progress from none to [2/0, 2/0, 2/0], and sends AppendEntries to n1, n3  Raft.java:59
+  It first goes wrong at step 19 (Rules.java:226). Without snapshot-older-than-log, that step sends InstallSnapshotReply to n1.
+  It passes if this happens before step 20: n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=1 prevLogTerm=1 entries=[1:append w2] leaderCommit=1} from n1 (Log.java:222).

@@ -1,0 +1,15 @@
+no-uncaught-exception violated by n1: n1 threw java.lang.IllegalStateException: nextIndex of n2 is 3 but the leader's last index is 1 in dev.heddle.raft.Replication.appendEntriesFrom
+   3. n1 gets its timer ElectionTimeout after 174ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n1, adds n1 to votes, and sends RequestVote to n2, n3 in vain (line 199)  RaftActor.java:98
+   4. n2 gets RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1, changes term from 0 to 1, votedFor from none to n1, sends VoteReply{term=1 voter=n2 granted=true} to n1, and sets the timer ElectionTimeout to 295ms  Terms.java:34
+   7. n1 gets VoteReply{term=1 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3 in vain  Replication.java:41
+   9. n1 gets append w2 from c1, adds 1:append w2 to log, and sends AppendEntries to n2, n3 in vain   Log.java:222
+  12. n3 gets RequestVote{term=2 candidate=n2 lastLogIndex=0 lastLogTerm=0} from n2, changes term from 0 to 2, votedFor from none to n2, and sends VoteReply{term=2 voter=n3 granted=true} to n2  Terms.java:34
+  14. n2 gets VoteReply{term=2 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n2, removes n2 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n1, n3  Replication.java:41
+  15. the connection from n2 to n1 is reset, so RequestVote from n2 to n1 is lost, so AppendEntries from n2 to n1 is lost
+  16. n2 gets append w2 from c1, adds 2:append w2 to log, and sends AppendEntries to n1, n3 (line 199)  RaftActor.java:102
+  17. n1 gets InitializeProgress{term=1}, and replaces 1/0, 1/0, 1/0 by 3/0, 3/0, 3/0 in progress     RaftState.java:122
+  18. n1 gets AppendEntries{term=2 leader=n2 prevLogIndex=0 prevLogTerm=0 entries=[2:append w2] leaderCommit=0} from n2, changes role from Leader to Follower, term from 1 to 2, votedFor from n1 to none, leader from n1 to n2, replaces 1:append w2, 1:append w2 by 2:append w2 in log, changes progress from [3/0, 3/0, 3/0] to none, and sends AppendEntriesReply to n2  Outbox.java:46
+  19. n1 gets its timer ElectionTimeout after 273ms, changes role from Follower to Candidate, term from 2 to 3, votedFor from none to n1, leader from n2 to none, adds n1 to votes, and sends RequestVote to n2, n3  Log.java:102
+  20. n3 gets RequestVote{term=3 candidate=n1 lastLogIndex=1 lastLogTerm=2} from n1, changes term from 2 to 3, votedFor from n2 to n1, and sends VoteReply{term=3 voter=n3 granted=true} to n1  Terms.java:34
+  21. n1 gets VoteReply{term=3 voter=n3 granted=true} from n3, changes role from Candidate to Follower, removes n1 from votes, logs "nextIndex of n2 is 3 but the leader's last index is 1: IllegalStateException: nextIndex of n2 is 3 but the leader's last index is 1", and throws IllegalStateException  Replication.java:103
+  It passes if this happens before step 16: n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[] leaderCommit=0} from n1 (RaftActor.java:199).

@@ -1,0 +1,13 @@
+leader-completeness violated by n2, n1: n2, leader of term 2, lacks 1:append w12 at index 1, which n1 had committed in term 1
+   3. n1 gets its timer ElectionTimeout after 202ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n1, adds n1 to votes, and sends RequestVote to n2, n3 in vain (line 199)  RaftActor.java:98
+   4. n2 gets RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1, changes term from 0 to 1, votedFor from none to n1, sends VoteReply{term=1 voter=n2 granted=true} to n1, and sets the timer ElectionTimeout to 198ms  Terms.java:34
+   5. n1 gets VoteReply{term=1 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3 in vain  Raft.java:59
+   8. n1 gets append w12 from c1, adds 1:append w12 to log, and sends AppendEntries to n2, n3 (line 199)  RaftActor.java:102
+   9. n3 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w12] leaderCommit=0} from n1, changes term from 0 to 1, leader from none to n1, adds 1:append w12 to log, and sends AppendEntriesReply to n1  Raft.java:49
+  10. the timer ElectionTimeout of n3 fires, and an exception is injected before the handler runs, n3 changes term from 1 to 0, leader from n1 to none, removes 1:append w12 from log, and logs "injected by Heddle as the handler was entered: InjectedException: injected by Heddle as the handler was entered"  InMemoryStorage.java:10
+  11. n1 gets AppendEntriesReply{term=1 follower=n3 success=true matchIndex=1} from n3, changes commitIndex from 0 to 1, lastApplied from 0 to 1, replaces 1/0 by 2/1 in progress, and answers c1 with Committed{index=1}  Raft.java:53
+  12. n2 gets its timer ElectionTimeout after 198ms, changes role from Follower to Candidate, term from 1 to 2, votedFor from n1 to n2, adds n2 to votes, and sends RequestVote to n1, n3 (line 199)  RaftActor.java:98
+  13. n3 gets RequestVote{term=2 candidate=n2 lastLogIndex=0 lastLogTerm=0} from n2, changes term from 0 to 2, votedFor from none to n2, and sends VoteReply{term=2 voter=n3 granted=true} to n2  Terms.java:34
+  14. n2 gets VoteReply{term=2 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n2, removes n2 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n1, n3  Raft.java:59
+  It first goes wrong at step 10. Without raft-62, that step changes leader from n1 to none, logs "injected by Heddle as the handler was entered: InjectedException: injected by Heddle as the handler was entered".
+  It passes if c1 does not send append w12.

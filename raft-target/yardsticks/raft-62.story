@@ -1,0 +1,10 @@
+election-safety violated by n1, n2: n1 and n2 were both elected in term 1
+   4. n1 gets its timer ElectionTimeout after 262ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n1, adds n1 to votes, and sends RequestVote to n2, n3 (line 199)  RaftActor.java:98
+   5. n2 gets its timer ElectionTimeout after 256ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n2, adds n2 to votes, and sends RequestVote to n1, n3 (line 199)  RaftActor.java:98
+   6. n3 gets RequestVote{term=1 candidate=n2 lastLogIndex=0 lastLogTerm=0} from n2, changes term from 0 to 1, votedFor from none to n2, and sends VoteReply{term=1 voter=n3 granted=true} to n2  Terms.java:34
+   7. the timer ElectionTimeout of n3 fires, and an exception is injected before the handler runs, n3 changes term from 1 to 0, votedFor from n2 to none, and logs "injected by Heddle as the handler was entered: InjectedException: injected by Heddle as the handler was entered"  InMemoryStorage.java:10
+   8. n3 gets RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1, changes term from 0 to 1, votedFor from none to n1, and sends VoteReply{term=1 voter=n3 granted=true} to n1  Terms.java:34
+   9. n1 gets VoteReply{term=1 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3  Terms.java:38
+  10. n2 gets VoteReply{term=1 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n2, removes n2 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n1, n3  Terms.java:38
+  It first goes wrong at step 7. Without raft-62, that step logs "injected by Heddle as the handler was entered: InjectedException: injected by Heddle as the handler was entered".
+  It passes if this happens before step 7: n3 gets RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1 (RaftActor.java:199).

@@ -1,0 +1,14 @@
+leader-completeness violated by n3, n1: n3, leader of term 2, lacks 1:append w12 at index 2, which n1 had committed in term 1
+   4. n1 gets its timer ElectionTimeout after 186ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n1, adds n1 to votes, and sends RequestVote to n2, n3 (line 199)  RaftActor.java:98
+   5. n2 gets RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1, changes term from 0 to 1, votedFor from none to n1, and sends VoteReply{term=1 voter=n2 granted=true} to n1  Terms.java:34
+   6. n1 gets VoteReply{term=1 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3  Raft.java:59
+   8. n1 gets append w13 from c1, adds 1:append w13 to log, and sends AppendEntries to n2, n3 (line 199)  RaftActor.java:102
+  10. n1 gets append w12 from c1, adds 1:append w12 to log, and sends AppendEntries to n2, n3         Log.java:222
+  11. n3 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w13, 1:append w12] leaderCommit=0} from n1, changes term from 0 to 1, leader from none to n1, adds 1:append w13, 1:append w12 to log, reads element 0 of an array (Entries.java:52), and sends AppendEntriesReply to n1  RaftState.java:68
+  12. n3 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w13] leaderCommit=0} from n1, removes 1:append w12 from log, reads element 0 of an array (Entries.java:52), sends AppendEntriesReply to n1, and sets the timer ElectionTimeout to 287ms  RaftState.java:69
+  13. n3 gets its timer ElectionTimeout after 287ms, changes role from Follower to Candidate, term from 1 to 2, votedFor from none to n3, leader from n1 to none, adds n3 to votes, and sends RequestVote to n1, n2  Log.java:102
+  14. n1 gets AppendEntriesReply{term=1 follower=n3 success=true matchIndex=2} from n3, changes commitIndex from 0 to 2, lastApplied from 0 to 2, replaces 1/0 by 3/2 in progress, answers c1 with Committed{index=1}, and answers c1 with Committed{index=2}  Raft.java:53
+  15. n2 gets RequestVote{term=2 candidate=n3 lastLogIndex=1 lastLogTerm=1} from n3, changes term from 1 to 2, votedFor from n1 to n3, and sends VoteReply{term=2 voter=n2 granted=true} to n3  Terms.java:34
+  16. n3 gets VoteReply{term=2 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n3, removes n3 from votes, changes progress from none to [2/0, 2/0, 2/0], and sends AppendEntries to n1, n2  Raft.java:59
+  It first goes wrong at step 12 (Rules.java:133). Without raft-66, that step sends AppendEntriesReply to n1.
+  It passes if this happens before step 15: n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w13, 1:append w12] leaderCommit=0} from n1 (RaftState.java:68).
