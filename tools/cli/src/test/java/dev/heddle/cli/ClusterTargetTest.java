@@ -47,7 +47,7 @@ class ClusterTargetTest {
     /** Defects of Akka and Pekko, see docs/finds.md. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            rolling-update | n3\\S* gets HandOverDone from n1.*n3 .*starts the singleton job
+            rolling-update | n3\\S* gets HandOverDone from n1, starts the singleton job
             second-failure | n3 .*resolver down n1, n2 .DownIndirectlyConnected
             two-crashes | resolver .*DownIndirectlyConnected
             """)

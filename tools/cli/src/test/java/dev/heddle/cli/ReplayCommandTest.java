@@ -66,7 +66,7 @@ class ReplayCommandTest {
 
     @Test
     void theRecordedViolationOccurs() {
-        CliRun run = replay(violating);
+        CliRun run = replay(violating, "--no-story");
         assertEquals(ExitCode.VIOLATION, run.exit());
         assertEquals(violating + ": violated as recorded, fair-share: n1 has 2 greetings and n2 none \u2026"
                 + " (5 steps)\n", run.out());
@@ -163,7 +163,7 @@ class ReplayCommandTest {
     void skippedEventsArePartlyListedAndFullyCounted() throws IOException {
         Path longer = file("longer.schedule",
                 VIOLATING.replace("boot n1", "boot n1\n" + "deliver n3 -> n2 bye #1\n".repeat(20).stripTrailing()));
-        CliRun run = replay(longer, "--lenient");
+        CliRun run = replay(longer, "--lenient", "--no-story");
         assertTrue(run.out().contains(", 20 skipped)"), run.out());
         assertTrue(run.out().endsWith("  \u2026 8 more; --json lists them all\n"), run.out());
         assertEquals(14, run.out().lines().count(), run.out());
