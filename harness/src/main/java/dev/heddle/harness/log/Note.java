@@ -34,6 +34,8 @@ public record Note(Kind kind, String text, String about, Site site) {
         SETTING,
         /** The same for a duration that has its default value. */
         DEFAULT_SETTING,
+        /** The loss of the request or answer that the step was to deliver between a node and a service. */
+        FAILED_CALL,
         /** The origin of an exception that no code has handled. */
         THROW,
         /** An exception that may fail a test. The text is the kind of that violation. */

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.explanation;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.delivery.Timer;
@@ -41,6 +42,8 @@ import java.util.stream.Stream;
 public final class AnnotatedExecution implements StepListener {
     /** Later steps are not recorded, because their notes would not fit into memory. */
     static final int MAX_STEPS = 300_000;
+    /** The thing that has changed if a node runs again. */
+    static final String PROCESS = "the process";
 
     private static final int ROUTINE = 4;
 
@@ -135,13 +138,16 @@ public final class AnnotatedExecution implements StepListener {
         if (view != null && node.before() != null && node.before().up() && !node.before().shown()
                 && !node.before().fields().isEmpty()) {
             // A process shows its state some steps after its start. It has not itself undone the former state.
-            changes.add(new Note(Kind.CHANGE, "runs again as a new process", "process", Note.Site.NONE));
+            changes.add(new Note(Kind.CHANGE, "runs again as a new process", PROCESS, Note.Site.NONE));
         } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
         }
         monitor.readings(world.cluster()).forEach((name, value) -> {
             String before = readings.put(name, value);
-            if (before != null && !before.equals(value)
+            // A property stops reading while a node is down, so it may see the change of another node late.
+            Node holder = world.node(name.replaceFirst("^\\w+ on ", "").split("[ .]")[0]);
+            boolean own = holder == null || holder.index() == world.acted() && !name.startsWith(holder.name() + " ");
+            if (own && before != null && !before.equals(value)
                     && node.fields().stream().noneMatch(field -> String.valueOf(field.after()).contains(value))) {
                 changes.add(ChangeWords.note(new NodeChange.FieldChange(name, before, value), field -> {}, others));
             }

@@ -33,7 +33,8 @@ final class ChangeWords {
             return change.after() == null ? "" : "sets " + name + " to " + Excerpt.ofValue(change.after());
         } else if (!isCollection(change.before()) || !isCollection(change.after())) {
             return "changes " + name + (Excerpt.ofValue(change.after()).equals(change.after())
-                    ? " from " + Excerpt.ofValue(change.before()) + " to " + change.after()
+                    ? (change.before().isEmpty() ? "" : " from " + Excerpt.ofValue(change.before())) + " to "
+                            + change.after()
                     : " to " + Excerpt.contrasted(change.after(), change.before()));
         }
         String lost = Excerpt.ofValue(String.join(", ", removed));

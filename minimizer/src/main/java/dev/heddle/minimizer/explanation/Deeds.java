@@ -137,7 +137,7 @@ final class Deeds {
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
-                        ? null : creation(note);
+                                ? null : creation(note);
             case WRITE -> !isWorthTelling(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
             case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;

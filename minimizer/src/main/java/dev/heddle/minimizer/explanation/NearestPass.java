@@ -73,7 +73,11 @@ final class NearestPass {
                 .or(() -> first((faults.isEmpty() ? commands : faults).stream().limit(1).toList(), this::later))
                 .or(() -> first(reorderings(), this::reordered))
                 .or(() -> first(steps, this::postponed))
-                .or(() -> first(faults, this::without))
+                .or(() -> {
+                    // A removal nearly always passes, so it gets its turn even after a costly search.
+                    reruns.renewBudget();
+                    return first(faults, this::without);
+                })
                 .or(() -> first(commands, this::without))
                 .or(() -> first(last(Fire.class::isInstance), this::without));
     }
@@ -187,7 +191,8 @@ final class NearestPass {
                             && preempt.place().equals(run.resumesAt())))
                     .max().orElse(-1);
             // A preemption during which nobody else runs the application's code matters only as a delay.
-            Found swap = step < 0 || !isOvertaken(step) ? swapped(failing, passing) : null;
+            Found swap =
+                    step < 0 || execution.id(step) != null && !isOvertaken(step) ? swapped(failing, passing) : null;
             return step < 0 || swap != null ? swap : new Found(passing,
                     (execution.task(step) < 0 ? "" : "a task of ") + Sentences.name(preempt.owner())
                             + " is not preempted at " + preempt.place(),

@@ -119,6 +119,7 @@ final class Relevance {
                 preempted = Math.min(preempted, execution.cause(step));
             }
             raise(step, step >= preempted && !sentence.place().isEmpty() ? OF_PREDECESSOR : 0);
+            raise(step, execution.has(step, Kind.FAILED_CALL) ? 2 : 0);
             raise(step, novel && sentence.weight() == Sentences.OWN ? NOVEL : 0);
             for (Note deed : sentence.deeds()) {
                 String node = Event.nodeOf(execution.owner(step));
@@ -127,6 +128,7 @@ final class Relevance {
                 raise(step, last && (named || violation.nodes().contains(node)) ? OF_WRITER : 0);
                 raise(step, last && violation.nodes().contains(node)
                         && violation.detail().contains(deed.text().replaceFirst("^\\w+", "")) ? ESSENTIAL : 0);
+                raise(step, deed.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
                 raise(step, deed.kind() == Kind.LOSS ? novel ? 1 : NOVEL : 0);
                 raise(step, novel && deed.kind().compareTo(Kind.EVENT) <= 0 ? OF_PREDECESSOR : 0);
             }

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs variants of a failing schedule. Its budget counts steps, so that a story does not depend on the machine. */
 final class Reruns {
-    private static final long MAX_STEPS = 1_000_000;
+    private static final long MAX_STEPS = 100_000;
     /** The cost of starting an execution, in steps. */
-    private static final long START_STEPS = 10_000;
+    private static final long START_STEPS = 1_500;
     /** A variant in simulated time runs this much longer, because its violation may only come later. */
     private static final long OVERTIME_NANOS = 30_000_000_000L;
 
@@ -62,6 +62,10 @@ final class Reruns {
         } catch (HookError failed) {
             return false;
         }
+    }
+
+    void renewBudget() {
+        steps = 0;
     }
 
     boolean isExhausted() {

@@ -109,6 +109,9 @@ public final class Sentences {
             continueBurst(step, actor, done);
         }
         String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
+        if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
+            opening = '"' + run.task().replace("callback of ", "") + "\" fails on its way";
+        }
         List<Note> kept = kept(done);
         String place = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::place)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
@@ -247,7 +250,9 @@ public final class Sentences {
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
                 case "AskTimeout" -> "an ask of " + actor + " times out after " + delay;
                 case "ReceiveTimeout" -> actor + " has been idle for " + delay;
-                default -> actor + " gets its timer " + brief(fire.timer()) + " after " + delay;
+                default ->
+                    actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))
+                            + " after " + delay;
             };
         }
         Run run = (Run) handover;

@@ -3,6 +3,8 @@ package dev.heddle.system.service;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Consumer;
 
@@ -34,6 +36,7 @@ public final class ServiceExchange extends Task {
             try {
                 process.jvm().port().enters();
             } catch (InjectedException lost) {
+                StepNotes.note(Note.Kind.FAILED_CALL, () -> "");
                 fails.accept(lost);
                 return;
             }

@@ -103,6 +103,10 @@ public final class StoryAdvice {
             String name = Stream.ofNullable(system == null ? null : system.settings())
                     .flatMap(settings -> paths(settings.config().root(), value)).map(full -> full.substring(1))
                     .filter(full -> full.endsWith(path)).sorted().findFirst().orElse(path);
+            if (!name.contains(".")) {
+                // Many settings may have this last name.
+                return value;
+            }
             boolean isDefault = value.origin().description().contains("reference.conf");
             notes.add(isDefault ? Note.Kind.DEFAULT_SETTING : Note.Kind.SETTING, Long.toString(nanos), name);
             return notes.isProlonged(name)
