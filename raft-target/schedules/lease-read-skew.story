@@ -10,6 +10,6 @@ linearizability violated by n1: no order of the operations explains the answers:
   22. n3 gets AppendEntries{term=2 leader=n2 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1, 2:append w2] leaderCommit=0 round=1} from n2, adds 1:append w1, 2:append w2 to log, reads element 0 of an array (Entries.java:52), and sends AppendEntriesReply to n2  Rules.java:138
   24. n2 gets AppendEntriesReply{term=2 follower=n3 success=true matchIndex=2 round=1} from n3, changes commitIndex from 0 to 2, lastApplied from 0 to 2, replaces 1/0 by 3/2 in progress, reads element 1 of an array (Log.java:121), and answers c2 with Committed{index=2}  Replication.java:174
   25. the clock of n1 is now 20 ms behind
-  27. n1 gets read from c1, and answers c1 with Result{[w1]}                                          RaftActor.java:106
-  It first goes wrong at step 27 (Reads.java:34). Without lease-read-skew, that step sends AppendEntries to n2, n3.
-  It passes if this happens before step 27: n1 gets RequestVote{term=2 candidate=n2 lastLogIndex=1 lastLogTerm=1} from n2 (Outbox.java:46).
+  27. n1 gets read from c1, and answers c1 with Result{[w1]}                                          Outbox.java:51
+  It first goes wrong at step 27 (Outbox.java:51). Without lease-read-skew, that step sends AppendEntries to n2, n3.
+  It passes if this happens before step 27: n1 gets RequestVote{term=2 candidate=n2 lastLogIndex=1 lastLogTerm=1} from n2 (Terms.java:101).

@@ -5,11 +5,11 @@ linearizability violated by n1: no order of the operations explains the answers:
    8. n1 gets append w1 from c1, adds 1:append w1 to log, and sends AppendEntries to n2, n3 (line 199)  RaftActor.java:102
    9. n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[] leaderCommit=0} from n1, changes leader from none to n1, and sends AppendEntriesReply to n1  Rules.java:150
   10. n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1] leaderCommit=0} from n1, adds 1:append w1 to log, sends AppendEntriesReply to n1, and sets the timer ElectionTimeout to 279ms  Rules.java:138
-  12. n1 gets AppendEntriesReply{term=1 follower=n2 success=true matchIndex=1} from n2, changes commitIndex from 0 to 1, lastApplied from 0 to 1, replaces 1/0 by 2/1 in progress, and answers c1 with Committed{index=1}  Replication.java:174
+  12. n1 gets AppendEntriesReply{term=1 follower=n2 success=true matchIndex=1} from n2, changes commitIndex from 0 to 1, lastApplied from 0 to 1, replaces 1/0 by 2/1 in progress, and answers c1 with Committed{index=1}  Outbox.java:84
   13. n2 gets its timer ElectionTimeout after 279ms, changes role from Follower to Candidate, term from 1 to 2, votedFor from n1 to n2, leader from n1 to none, adds n2 to votes, reads element 0 of an array, and sends RequestVote to n1, n3  Log.java:102
   16. c2 sends append w2 to n2
   21. n3 gets AppendEntries{term=2 leader=n2 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1, 2:append w2] leaderCommit=0} from n2, adds 1:append w1, 2:append w2 to log, reads element 0 of an array (Entries.java:52), and sends AppendEntriesReply to n2  Rules.java:138
-  23. n2 gets AppendEntriesReply{term=2 follower=n3 success=true matchIndex=2} from n3, changes commitIndex from 0 to 2, lastApplied from 0 to 2, replaces 1/0 by 3/2 in progress, reads element 1 of an array (Log.java:121), and answers c2 with Committed{index=2}  Replication.java:174
-  25. n1 gets read from c1, sends AppendEntries to n2, n3 (line 199), and answers c1 with Result{[w1]}  RaftActor.java:106
-  It first goes wrong at step 25 (Outbox.java:52). Without read-before-quorum, that step sends AppendEntries to n2, n3.
-  It passes if this happens before step 25: n1 gets RequestVote{term=2 candidate=n2 lastLogIndex=1 lastLogTerm=1} from n2 (Outbox.java:46).
+  23. n2 gets AppendEntriesReply{term=2 follower=n3 success=true matchIndex=2} from n3, changes commitIndex from 0 to 2, lastApplied from 0 to 2, replaces 1/0 by 3/2 in progress, reads element 1 of an array (Log.java:121), and answers c2 with Committed{index=2}  Outbox.java:84
+  25. n1 gets read from c1, sends AppendEntries to n2, n3, and answers c1 with Result{[w1]}           Outbox.java:51
+  It first goes wrong at step 25 (Outbox.java:51). Without read-before-quorum, that step sends AppendEntries to n2, n3.
+  It passes if this happens before step 25: n1 gets RequestVote{term=2 candidate=n2 lastLogIndex=1 lastLogTerm=1} from n2 (Terms.java:101).

@@ -1,6 +1,6 @@
 leader-completeness violated by n1, n2: n1, leader of term 3, has 1:members=[n1, n2, n3] and lacks 2:members=[n2, n3, n4] at index 1, which n2 had committed in term 2
    9. n1 gets VoteReply{term=1 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n1, removes n1, n2 from votes, changes progress from none to [1/0, 1/0, 1/0, 1/0], and sends AppendEntries to n2, n3, n4  Replication.java:35
-  11. n1 gets members n1 n2 n3 from c1, adds 1:members=[n1, n2, n3] to log, sends AppendEntries to n2, n3 (line 199), and writes 1 record with a sync  RaftActor.java:108
+  11. n1 gets members n1 n2 n3 from c1, adds 1:members=[n1, n2, n3] to log, sends AppendEntries to n2, n3, and writes 1 record with a sync  Outbox.java:51
   13. n3 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[] leaderCommit=0} from n1, changes leader from none to n1, and sends AppendEntriesReply to n1  RaftState.java:68
   18. c2 sends members n2 n3 n4 to n2
   24. n1 crashes, so RequestVote from n2 to n1 is lost, so AppendEntriesReply from n3 to n1 is lost

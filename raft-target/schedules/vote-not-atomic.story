@@ -7,7 +7,7 @@ election-safety violated by n3, n1: n3 and n1 were both elected in term 2
   11. n3 crashes
   12. n3 restarts, changes role from Leader to Follower, leader from n3 to none, progress from [1/0, 1/0, 1/0] to none, and sets the timer ElectionTimeout to 298ms  Recovered.java:13
   13. n3 gets its timer ElectionTimeout after 298ms, changes role from Follower to Candidate, term from 2 to 3, adds n3 to votes, and sends RequestVote to n1, n2  Elections.java:72
-  15. n2 crashes after sync 1 while n2 gets VoteReply{term=3 voter=n3 granted=false} from n3, and writes 1 record with a sync  Terms.java:99
+  15. n2 crashes after sync 1 while n2 gets VoteReply{term=3 voter=n3 granted=false} from n3, and writes 1 record with a sync  Outbox.java:84
   16. n2 restarts, and changes votedFor from n3 to none                                               Recovered.java:13
   17. n2 gets RequestVote{term=2 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1, changes votedFor from none to n1, and sends VoteReply{term=2 voter=n2 granted=true} to n1  Rules.java:63
   18. n1 gets VoteReply{term=2 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3  Rules.java:44

@@ -1,7 +1,7 @@
 leader-completeness violated by n1, n2: n1, leader of term 2, lacks 1:append w5 at index 2, which n2 had committed in term 1
-   3. n2 gets its timer ElectionTimeout after 210ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n2, adds n2 to votes, and sends RequestVote to n1 in vain, n3 (line 199)  RaftActor.java:98
+   3. n2 gets its timer ElectionTimeout after 210ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n2, adds n2 to votes, and sends RequestVote to n1 (lost on the way), n3 (line 199)  RaftActor.java:98
    4. n3 gets RequestVote{term=1 candidate=n2 lastLogIndex=0 lastLogTerm=0} from n2, changes term from 0 to 1, votedFor from none to n2, and sends VoteReply{term=1 voter=n3 granted=true} to n2  Terms.java:34
-   5. n2 gets VoteReply{term=1 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n2, removes n2 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n1 in vain, n3  Raft.java:59
+   5. n2 gets VoteReply{term=1 voter=n3 granted=true} from n3, changes role from Candidate to Leader, leader from none to n2, removes n2 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n1 (lost on the way), n3  Raft.java:59
    8. n2 gets append w1 from c1, adds 1:append w1 to log, and sends AppendEntries to n1, n3 (line 199)  RaftActor.java:102
   10. n2 gets append w5 from c1, adds 1:append w5 to log, and sends AppendEntries to n1, n3           Log.java:222
   11. n1 gets AppendEntries{term=1 leader=n2 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1] leaderCommit=0} from n2, changes term from 0 to 1, leader from none to n2, adds 1:append w1 to log, reads element 0 of an array (Entries.java:52), and sends AppendEntriesReply to n2  Raft.java:49

@@ -5,7 +5,7 @@ doors-return violated: entities is []; memory is [Door/door3]
   3690. 32.000s  n1 crashes, and removes Door/door3 from entities
   3978. 36.407s  n3 sees n1 as unreachable
   4216. 40.000s  n1 restarts
-  4273. 40.424s  n1 removes n1 from its cluster, removes n2 from its cluster, removes n3 from its cluster, and stops the entity Door/door3  Doors.java:32
+  4273. 40.424s  n1 runs again as a new process                                                       Doors.java:32
   4471. 41.463s  n3 sees n1 as Down
   4705. 42.469s  n3 removes n1 from its cluster
   5542. 51.529s  n1 sees n1 as Joining, n2 as Up, n3 as Up

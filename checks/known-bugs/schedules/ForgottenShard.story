@@ -4,7 +4,7 @@ one-entity violated by n2, n3: n2 and n3 both run the entity Door/door20
    911.  3.000s  n1 crashes
    912.  3.000s  n3 restarts
    913.  3.000s  n1 restarts
-   945.  3.282s  n3 removes n1 from its cluster, removes n2 from its cluster, removes n3 from its cluster, and stops the entity Door/door5  Doors.java:32
+  1043.  3.334s  n1 runs again as a new process                                                       Doors.java:32
   2347. 15.097s  n2 sees n1 as Up, n3 as Up
   2389. 15.098s  n3 sees n1 as Up, n3 as Up
   2455. 15.216s  n2 starts the entity Door/door5, and sends door5 to n2/sharding/Door/19/door5

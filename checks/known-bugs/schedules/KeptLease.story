@@ -11,5 +11,5 @@ no-progress violated by n2: c1 sent door6 to n2 and was not answered as promised
   2563. 20.002s  n1/sharding/DoorCoordinator/singleton/coordinator gets GetShardHome from n2
   2564. 20.003s  n2/sharding/Door gets ShardHome from n1, and sends door6 to n3
   2565. 20.004s  n3/sharding/Door gets door6 from n2
-  The path of the unanswered command ends in step 2565.
+  The unanswered command is last seen in step 2565.
   It passes if c1 does not send door6.

@@ -5,7 +5,7 @@ all-are-listed violated: MissingService on n1 has services=2; MissingService on 
   7680. 110.000s  n2 crashes
   7682. 110.000s  n1 restarts
   7683. 110.000s  n2 restarts
-  7708. 110.020s  n3 removes n1 from its cluster, removes n2 from its cluster, removes n3 from its cluster  MissingService.java:50
+  7862. 110.840s  n2 runs again as a new process                                                      MissingService.java:50
   8099. 112.320s  n1/clusterReceptionist gets Changed from n1/clusterReceptionist/replicator, and sends Listing to n1/service
   8100. 112.320s  n1/service gets Listing(ServiceKey[akka.actor.typed.receptionist.Receptionist$Listing](service),Set(n1/service, n2/service),Set(n1/service, n2/service),true) from n1/clusterReceptionist, and changes services from 1 to 2  MissingService.java:43
   8200. 112.880s  n2/clusterReceptionist gets Changed from n2/clusterReceptionist/replicator, and sends Listing to n2/service

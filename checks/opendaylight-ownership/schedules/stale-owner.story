@@ -8,7 +8,7 @@ one-owner violated: DeviceCandidate on n1 has service=OdlNode$1{registeredEntiti
   30536. 60.000s  n1 restarts
   30886. 60.777s  n1 logs "Creating new ActorSystem"                                                  ActorSystemProviderImpl.java:40
   30899. 60.777s  n1 logs "Started up successfully"                                                   ActorSystemProviderImpl.java:42
-  30912. 60.777s  n1 removes n1 from its cluster, removes n2 from its cluster, removes n3 from its cluster, and stops the singleton OwnerSupervisor  ActorSystemProviderImpl.java:44
+  30912. 60.777s  n1 runs again as a new process                                                      ActorSystemProviderImpl.java:44
   30941. 60.778s  n1/candidate starts, changes service to OdlNode$1{registeredEntities=[…uster-data/user/EOSBootstrap#-279828420], runningContext=Run…, and sends RegisterListener to n1/EOSBootstrap/ListenerRegistry (line 184)  AkkaEntityOwnershipService.java:183
   31189. 60.875s  n3 sees n1 as Joining
   32391. 62.567s  n3 sees n1 as Up

@@ -8,7 +8,7 @@ closed-unexpectedly violated: clients were told … [200 stored, 200 stored, 502
   381. 61.004s  frontend answers c1 with HttpAnswer[status=200, body="stored"]
   442. 66.381s  backend closes its connection with frontend by a reset, after 5s without traffic
   448. 66.381s  frontend gets GET /buy/8 from c1
-  469. 66.382s  frontend learns that backend has closed the connection
+  469. 66.382s  frontend learns that its connection with backend is reset
   479. 66.383s  frontend runs                                                                         KeepAliveRace.java:35
   485. 66.384s  frontend answers c1 with HttpAnswer[status=502, body="CompletionException: StreamTcpException: The connection closed with error: Connection reset"]
   The setting akka.http.server.idle-timeout = 5s matters: with 50s, this schedule passes.

@@ -1,9 +1,9 @@
 one-singleton violated by n2, n3: n2 and n3 both run the singleton job
    805.  4.000s  n1 is asked to shut down
-   811.  4.000s  n1/cluster/core/daemon gets Leave from n1/cluster/$b, and logs "Marked address [n1] as [Leaving]"
   1133.  5.892s  n1/singletonManagerjob/job stops the singleton job
   1141.  5.893s  n1/singletonManagerjob gets Terminated, and logs "Singleton terminated, hand-over done [n1 -> Some(n2)]"
   1265.  5.894s  n2/singletonManagerjob gets HandOverDone from n1, starts the singleton job, and logs "Singleton manager starting singleton actor [akka://cluster/system/singletonManagerjob/job]"
+  1658. 11.313s  n1 runs again as a new process
   2406. 18.000s  n2 is asked to shut down
   2412. 18.000s  n2/cluster/core/daemon gets Leave from n2/cluster/$b, and logs "Marked address [n2] as [Leaving]"
   2421. 18.000s  n2 sees n2 as Leaving

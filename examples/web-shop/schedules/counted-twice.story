@@ -7,7 +7,7 @@ each-sale-once violated: database is {pekko_projection_management=[], pekko_proj
   2279. 12.000s  n1 restarts
   2345. 12.798s  n1 starts n1, and logs "Starting up, Pekko version [1.1.5] .."                       WebShop.java:31
   2360. 12.799s  n1 logs "Started up successfully"                                                    WebShop.java:31
-  2368. 12.799s  n1 removes n1 from its cluster, removes n2 from its cluster, removes n3 from its cluster, stops the singleton sales, stops the entity Order/1, sends Start to itself, and logs "Starting Shard Region [Order].." (WebShop.java:26)  Sales.java:32
+  2368. 12.799s  n1 runs again as a new process, sends Start to itself, and logs "Starting Shard Region [Order].." (WebShop.java:26)  Sales.java:32
   4421. 25.533s  n2 adds [Order|1, 100] to database sales, and sends "result of commit"               Sales.java:75
   4507. 26.036s  n2 sends "sql commit"                                                                Sales.java:75
   4510. 26.036s  "sql commit" arrives

@@ -9,6 +9,6 @@ no-progress violated by p1: c1 sent dine to p1 and was not answered as promised,
   14. 0.100s  p1/fork gets TAKE from p1, and calls add on an ArrayDeque                               Fork.java:27
   15. 0.101s  p2 gets TAKE from p1, and sends TAKE to p2/fork                                         Philosopher.java:49
   16. 0.101s  p2/fork gets TAKE from p2, and calls add on an ArrayDeque                               Fork.java:27
-  The path of the unanswered command ends in step 16.
+  The unanswered command is last seen in step 16.
   It first goes wrong at step 7. Without left-first, that step adds c1 to guests, sends TAKE to p1.
   It passes if c1 sends dine to p2 1ms later.

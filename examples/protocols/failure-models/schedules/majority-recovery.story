@@ -1,7 +1,7 @@
 linearizability violated by n1: no order of the operations explains the answers: c1 Write[value="v27"] -> done [1-2], c1 Read[] -> nothing [3-4]
    3. 0.001s  n1 gets Write[value="v27"] from c1, and sends Query[start=1, number=1] to itself        MajorityRegister.java:160
    4. 0.001s  n1 gets Query[start=1, number=1], and sends Holding to itself                           MajorityRegister.java:160
-   5. 0.001s  n1 gets Holding[start=1, number=1, counter=0, writer=, value=nothing], changes counter from 0 to 1, writer from to n1, value from nothing to v27, and sends Store[start=1, number=2, counter=1, writer=n1, value=v27] to itself  RegisterStorage.java:29
+   5. 0.001s  n1 gets Holding[start=1, number=1, counter=0, writer=, value=nothing], changes counter from 0 to 1, writer to n1, value from nothing to v27, and sends Store[start=1, number=2, counter=1, writer=n1, value=v27] to itself  RegisterStorage.java:29
    6. 0.001s  n1 gets Store[start=1, number=2, counter=1, writer=n1, value=v27], and sends Stored[start=1, number=2] to itself  MajorityRegister.java:160
    7. 0.001s  n1 gets Stored[start=1, number=2], and answers c1 with done                             MajorityRegister.java:147
    8. 5.000s  n1 crashes

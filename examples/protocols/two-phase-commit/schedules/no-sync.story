@@ -7,6 +7,6 @@ agreement violated by coordinator, p1: coordinator is {t11=ABORT}; p1 has decisi
    9. 1.000s  coordinator crashes, and loses 1 record that it had not synced
   10. 1.000s  coordinator restarts, and removes t11=COMMIT from state                                 CommitScenario.java:29
   11. 1.010s  p1 gets its timer t11 after 1s, and sends Inquire[transaction=t11] to coordinator       Participant.java:83
-  12. 1.011s  coordinator gets Inquire[transaction=t11] from p1, adds t11=ABORT to state, and sends Decision[transaction=t11, outcome=ABORT] to p1 (line 93)  TransactionCoordinator.java:85
+  12. 1.011s  coordinator gets Inquire[transaction=t11] from p1, adds t11=ABORT to state, and sends Decision[transaction=t11, outcome=ABORT] to p1, p1 (line 93)  TransactionCoordinator.java:85
   It first goes wrong at step 6 (UnsyncedJournal.java:11). Without no-sync, that step adds t11=COMMIT to state, sends Decision[transaction=t11, outcome=COMMIT] to p1, writes 1 record with a sync.
   It passes if step 9 happens 100ms later, together with the rest of the schedule.

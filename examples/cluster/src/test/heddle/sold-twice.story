@@ -4,7 +4,7 @@ sold-once violated: clients were told [Booked[seat=seat2, customer=customer8], B
    950.  3.286s  n2 gets Booked[seat=seat2, customer=customer8] from n1, and answers c1 with Booked[seat="seat2", customer="customer8"]
   5602. 50.000s  n1 crashes
   5603. 50.000s  n1 restarts
-  5677. 50.612s  n1 removes n1 from its cluster, removes n2 from its cluster, removes n3 from its cluster, stops the entity Seat/seat2, and logs "Starting Shard Region [Seat].."  ClusterTest.java:51
+  5677. 50.612s  n1 runs again as a new process, and logs "Starting Shard Region [Seat].."            ClusterTest.java:51
   6741. 60.000s  c1 sends ShardingEnvelope("seat2",Book[customer="customer9", replyTo=client]) to n3
   7045. 62.120s  n2 sees n1 as Joining
   7261. 63.679s  n3 sees n1 as Up
