@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -146,7 +145,8 @@ public final class AnnotatedExecution implements StepListener {
             String before = readings.put(name, value);
             // A property stops reading while a node is down, so it may see the change of another node late.
             Node holder = world.node(name.replaceFirst("^\\w+ on ", "").split("[ .]")[0]);
-            boolean own = holder == null || holder.index() == world.acted() && !name.startsWith(holder.name() + " ");
+            boolean own = holder == null || holder.index() == world.acted()
+                    && !node.after().fields().containsKey(name.replaceAll(".*[ .]", ""));
             if (own && before != null && !before.equals(value)
                     && node.fields().stream().noneMatch(field -> String.valueOf(field.after()).contains(value))) {
                 changes.add(ChangeWords.note(new NodeChange.FieldChange(name, before, value), field -> {}, others));
@@ -227,7 +227,12 @@ public final class AnnotatedExecution implements StepListener {
             return notes(step).stream().filter(note -> note.kind() == Kind.ACTOR && handover instanceof Deliver)
                     .map(Note::about).findFirst().orElse(handover.owner());
         }
-        return event(step) instanceof Command command ? command.client() : Objects.toString(step(step).nodeName(), "");
+        if (event(step) instanceof Command command) {
+            return command.client();
+        }
+        // A start or a crash may also run the watchers on other nodes.
+        List<String> named = event(step).nodes();
+        return step(step).node() == null ? "" : named.size() == 1 ? named.get(0) : step(step).nodeName();
     }
 
     /** Returns the first step of the pool's task that a step begins, or continues after a preemption. Otherwise -1. */

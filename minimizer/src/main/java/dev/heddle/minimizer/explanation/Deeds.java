@@ -7,6 +7,7 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.log.Note;
@@ -94,11 +95,12 @@ final class Deeds {
                 deeds.add(new Note(Kind.LOSS, "fails", "", new Note.Site(note.text().replaceFirst("[^@]*@?", ""), "")));
                 return deeds;
             }
-            running = note.kind() == Kind.ACTOR ? note.about() : running;
+            running = note.kind() == Kind.ACTOR && !(execution.event(step) instanceof Crash) ? note.about() : running;
             Note deed = deed(note, step);
             if (deed != null) {
-                boolean nested = !running.equals(owner) && running.contains("/") && note.kind() != Kind.LOG;
-                deeds.add(nested ? with(deed, deed.kind(), "so " + Sentences.name(running) + " " + deed.text()) : deed);
+                String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
+                boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG;
+                deeds.add(nested ? with(deed, deed.kind(), "so " + Sentences.name(doer) + " " + deed.text()) : deed);
             }
         }
         StepRecord record = execution.step(step);

@@ -104,7 +104,8 @@ public final class Narrator {
             int last = relevance.follow(execution.unanswered(violation));
             ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
         }
-        relevance.addLandmarks(violation, pass.map(found -> texts(found.passing())).orElse(Set.of()));
+        relevance.addWriters(violation);
+        relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
         decisiveSetting(relevance.choose(Story.MAX_LINES)).ifPresent(ending::add);

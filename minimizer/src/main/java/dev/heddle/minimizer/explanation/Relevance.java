@@ -42,6 +42,9 @@ final class Relevance {
     private static final double NOVEL = 0.4;
     /** The factor for a routine step before the first command or fault. */
     private static final double WHILE_STARTING = 0.13;
+    /** The relevance of a step that is told even if another reads like it. */
+    private static final double IMPORTANT = 4;
+    private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
 
     private final Sentences sentences;
@@ -96,9 +99,8 @@ final class Relevance {
         return last;
     }
 
-    /** Adds the commands and faults, the losses, the last changes of values, and all that a passing execution lacks. */
-    void addLandmarks(Violation violation, Set<String> usual) {
-        Set<String> changed = new HashSet<>();
+    /** Adds the commands and faults, the losses, and all that a passing execution lacks. */
+    void addLandmarks(Set<String> usual) {
         double ofFault = 2;
         double ofCommand = 0.9;
         int nextChange = -1;
@@ -122,15 +124,30 @@ final class Relevance {
             raise(step, execution.has(step, Kind.FAILED_CALL) ? 2 : 0);
             raise(step, novel && sentence.weight() == Sentences.OWN ? NOVEL : 0);
             for (Note deed : sentence.deeds()) {
-                String node = Event.nodeOf(execution.owner(step));
-                boolean last = deed.kind() == Kind.CHANGE && changed.add(node + deed.about());
-                boolean named = violation.detail().contains(deed.about().replaceAll(".* ", ""));
-                raise(step, last && (named || violation.nodes().contains(node)) ? OF_WRITER : 0);
-                raise(step, last && violation.nodes().contains(node)
-                        && violation.detail().contains(deed.text().replaceFirst("^\\w+", "")) ? ESSENTIAL : 0);
-                raise(step, deed.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
                 raise(step, deed.kind() == Kind.LOSS ? novel ? 1 : NOVEL : 0);
                 raise(step, novel && deed.kind().compareTo(Kind.EVENT) <= 0 ? OF_PREDECESSOR : 0);
+            }
+        }
+    }
+
+    /** Adds the steps that wrote the values which a violation names: the last of each, or all if there are few. */
+    void addWriters(Violation violation) {
+        Map<String, Long> counts = IntStream.range(0, relevance.length).mapToObj(execution::notes)
+                .flatMap(List::stream).filter(note -> note.kind() == Kind.CHANGE)
+                .collect(Collectors.groupingBy(Note::about, Collectors.counting()));
+        Set<String> changed = new HashSet<>();
+        for (int step = relevance.length - 1; step >= 0; step--) {
+            String node = Event.nodeOf(execution.owner(step));
+            for (Note change : sentences.of(step).deeds().stream().filter(deed -> deed.kind() == Kind.CHANGE)
+                    .toList()) {
+                boolean last = changed.add(node + change.about());
+                boolean guilty = violation.nodes().contains(node);
+                boolean named = violation.detail().contains(change.about().replaceAll(".* ", ""));
+                boolean quoted = violation.detail().contains(change.text().replaceFirst("^\\w+", ""));
+                boolean rare = counts.getOrDefault(change.about(), Long.MAX_VALUE) <= FEW_CHANGES;
+                raise(step, last && (named || guilty) ? OF_WRITER : 0);
+                raise(step, change.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
+                raise(step, named && rare || last && guilty && quoted ? IMPORTANT : 0);
             }
         }
     }

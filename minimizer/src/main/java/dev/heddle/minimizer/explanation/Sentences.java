@@ -150,7 +150,7 @@ public final class Sentences {
             boolean unusual = origin.protocol() && !execution.isRoutine(event);
             return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
         } else if (event instanceof Fire fire) {
-            boolean placed = runsApplication || !origin.site().place().isEmpty();
+            boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
             boolean routine = execution.isRoutine(fire) || isMachinery(fire) || fire.timer().matches("wake-up|main");
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
         } else if (event instanceof Run run) {
@@ -269,7 +269,9 @@ public final class Sentences {
     static String exchange(Run run, boolean begins) {
         String text = Excerpt.ofValue(run.task());
         if (run.owner().endsWith(JOURNAL)) {
-            return begins ? "begins to " + text : name(run.owner()) + " " + text.replaceFirst("^\\w+", "$0s");
+            return begins ? "begins to " + text : text.startsWith("persist ")
+                    ? name(run.owner()) + text.replaceFirst("persist", " stores")
+                    : "the request to " + text + " arrives";
         } else if (text.startsWith("callback of ")) {
             return text.replace("callback of ", begins ? "calls " : name(run.owner()) + " gets the result of ");
         }
