@@ -50,7 +50,9 @@ final class DeadlockDetector {
         }
         if (next == thread) {
             report(cycle, "cycle", cycle.stream()
-                    .map(one -> one.owner() + " waits for " + awaitedBy(one).owner() + place(one))
+                    .map(one -> (one != awaitedBy(one) && one.owner() == awaitedBy(one).owner()
+                            ? "one thread of " + one.owner() + " waits for another"
+                            : one.owner() + " waits for " + awaitedBy(one).owner()) + place(one))
                     .collect(Collectors.joining(", and ")));
         } else if (thread.pool != null) {
             suspect(thread.pool);

@@ -132,7 +132,8 @@ final class SharedAccesses {
     }
 
     private void noteBranch(boolean[] flags, int probe) {
-        if (jvm.world.cluster().ranApplication() && isNoted(SimulatedThread.current())) {
+        if ((jvm.world.cluster().ranApplication() || jvm.port.handled() instanceof Pool.Submitted)
+                && isNoted(SimulatedThread.current())) {
             SimulatedJvm.runOutside(() -> notes.branch(flags, probe, Frames::placeOfBranch));
         }
     }

@@ -13,7 +13,8 @@ public final class TraceFormatter {
 
     /** Returns the header, some lines as comments, and then every step. */
     public static String text(Header header, List<String> words, ExecutionRecord execution) {
-        StringBuilder text = new StringBuilder(ScheduleFormat.write(new Schedule(header, List.of()), words));
+        StringBuilder text = new StringBuilder(
+                ScheduleFormat.write(new Schedule(header, List.of()), words.stream().map(String::strip).toList()));
         TraceWriter writer = new TraceWriter(line -> text.append(line).append('\n'));
         execution.steps().forEach(writer::write);
         return text.toString();

@@ -115,6 +115,7 @@ public final class AnnotatedExecution implements StepListener {
         }
         if (world.cluster().failure() != null) {
             Stream.of(world.cluster().failure().cause().getStackTrace())
+                    .takeWhile(frame -> !frame.getClassName().equals(World.class.getName()))
                     .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0)
                     .limit(1).forEach(frame -> own.add(new Note(Kind.THROW, "", "",
                             new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), ""))));
@@ -242,6 +243,16 @@ public final class AnnotatedExecution implements StepListener {
             first = cause(first);
         }
         return event(first) instanceof Run run && run.task().equals(Task.FUTURE) ? first : -1;
+    }
+
+    /** Returns the words for a pool's task, with a number if its actor has several. */
+    String nameOfTask(Run task) {
+        return origins.containsKey(new Run(task.owner(), task.task(), 2)) ? "task " + task.occurrence() : "a task";
+    }
+
+    /** Returns the words before the name of a step's actor: those for its task, if it is one. */
+    String prefix(int step) {
+        return task(step) < 0 ? "" : nameOfTask((Run) event(task(step))) + " of ";
     }
 
     /** Returns true for a command or a fault. */

@@ -99,7 +99,8 @@ final class Deeds {
             Note deed = deed(note, step);
             if (deed != null) {
                 String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
-                boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG;
+                boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
+                        && !deed.about().equals(Sentences.name(doer));
                 deeds.add(nested ? with(deed, deed.kind(), "so " + Sentences.name(doer) + " " + deed.text()) : deed);
             }
         }
@@ -129,13 +130,12 @@ final class Deeds {
 
     private Note deed(Note note, int step) {
         boolean placed = !note.place().isEmpty();
+        if (isRedundant(note, step)) {
+            return null;
+        }
         return switch (note.kind()) {
             case LOSS -> note.about().equals(LogLine.DISK) ? with(note, Kind.LOSS, "so " + note.text()) : note;
-            case CHANGE, EVENT -> note;
-            // The end of a node, an entity or a singleton has its own words.
-            case ACTION -> note.text().matches("stops|calls stop .*")
-                    && !placed && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE)
-                            || note.text().startsWith("calls")) ? null : note;
+            case CHANGE, EVENT, ACTION -> note;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
@@ -148,6 +148,20 @@ final class Deeds {
             case WAIT -> !placed || note.text().isEmpty() && endsSoon(step) ? null
                     : with(note, Kind.WAIT, note.text().isEmpty() ? "waits in " + note.site().callee() : note.text());
             default -> null;
+        };
+    }
+
+    /** Returns true for a note that a fault, a change or a send of the same step says as well. */
+    private boolean isRedundant(Note note, int step) {
+        return switch (note.text().split(" ")[0]) {
+            case "stops" -> note.kind() == Kind.ACTION && note.place().isEmpty()
+                    && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
+            case "calls" -> note.place().isEmpty();
+            case "loses" -> execution.event(step) instanceof Crash;
+            case "replies" -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
+                    .anyMatch(sent -> sent.owner().endsWith("/ask"));
+            default -> note.kind() == Kind.LOG && execution.owner(step).matches(".*/log\\d+-\\w+")
+                    && execution.event(step).line().contains("InitializeLogger");
         };
     }
 
@@ -185,7 +199,8 @@ final class Deeds {
             boolean passedOn = execution.origin(created).step() + 1 != message.sent();
             return !isOwn(created) || passedOn ? null
                     : new Note(Kind.ACTION, "sends " + Sentences.brief(deliver.message().text())
-                            + " to " + (deliver.owner().equals(deliver.message().from()) ? "itself" : receiver)
+                            + " to " + (deliver.owner().equals(deliver.message().from())
+                                    && execution.task(message.sent() - 1) < 0 ? "itself" : receiver)
                             + (lost ? " (lost on the way)" : ""), receiver, note.site());
         } else if (execution.origin(created).external()) {
             return with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
@@ -197,9 +212,9 @@ final class Deeds {
                     "sets the timer " + fire.timer() + " to " + Sentences.duration(Long.parseLong(note.text()))) : null;
         }
         return !isOwn(created) ? null : switch (((Run) created).task()) {
-            case Task.FUTURE -> with(note, Kind.CREATION, "starts a task");
+            case Task.FUTURE -> with(note, Kind.CREATION, "starts " + execution.nameOfTask((Run) created));
             case "start" -> with(note, Kind.CREATION, "starts " + Sentences.name(created.owner()));
-            case Deviations.RESUME -> SENDING.matcher(note.site().callee()).matches() ? null
+            case Deviations.RESUME -> note.site().callee().matches(SENDING + "|shutdown") ? null
                     : with(note, Kind.CREATION, "wakes " + Sentences.name(created.owner()));
             default -> null;
         };

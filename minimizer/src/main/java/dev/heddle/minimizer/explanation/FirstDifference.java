@@ -17,14 +17,13 @@ import java.util.stream.IntStream;
  * The first step that differs between runs of a schedule with and without a seeded bug.
  *
  * @param event the number of the event, from 1
- * @param place the first line of the step that runs only with the bug, or an empty text
  * @param defect the name of the bug
  * @param with the effects of the step, in words
  * @param without its effects without the bug, in words
  * @param right the fields of the step's node in the execution without the bug
  */
 public record FirstDifference(
-        int event, String place, String defect, String with, String without, Map<String, String> right) {
+        int event, String defect, String with, String without, Map<String, String> right) {
     public FirstDifference {
         right = Collections.unmodifiableMap(new LinkedHashMap<>(right));
     }
@@ -45,10 +44,7 @@ public record FirstDifference(
             List<String> due = sends(right.execution(), others.get(i));
             boolean alike = texts(effects(with, ignored)).equals(texts(effects(without, ignored)));
             if (!alike || !sent.equals(due)) {
-                List<String> places = right.execution().notes(others.get(i)).stream().map(Note::place).toList();
-                String place = wrong.execution().notes(own.get(i)).stream().map(Note::place)
-                        .filter(one -> !one.isEmpty() && !places.contains(one)).findFirst().orElse("");
-                return new FirstDifference(own.get(i) + 1, place, bugs,
+                return new FirstDifference(own.get(i) + 1, bugs,
                         words(alike ? sent : shown(with)), words(alike ? due : shown(without)),
                         step.node() == null ? Map.of() : step.node().after().visibleFields());
             }
@@ -97,7 +93,6 @@ public record FirstDifference(
     }
 
     String words() {
-        return "It first goes wrong at step " + event + (place.isEmpty() ? "" : " (" + place + ")")
-                + ". Without " + defect + ", that step " + without + ".";
+        return "It first goes wrong at step " + event + ". Without " + defect + ", that step " + without + ".";
     }
 }

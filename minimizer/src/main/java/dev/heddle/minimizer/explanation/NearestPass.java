@@ -130,7 +130,8 @@ final class NearestPass {
     /** Delays an event and all after it. Twice the delay must pass too, since any delay changes later latencies. */
     private Found later(int index) {
         String subject = At.plain(events.get(index)) instanceof Command command
-                ? command.client() + " sends " + command.text() + " to " + command.node()
+                ? command.client() + " sends " + (last(command::equals).size() > 1 ? "the last " : "") + command.text()
+                        + " to " + command.node()
                 : "step " + (stepOf(index) + 1) + " happens";
         String rest = index < events.size() - 2 ? ", together with the rest of the schedule" : "";
         return first(events.get(index) instanceof At ? SHIFT_MILLIS : List.of(), millis -> {
@@ -194,7 +195,7 @@ final class NearestPass {
             Found swap =
                     step < 0 || execution.id(step) != null && !isOvertaken(step) ? swapped(failing, passing) : null;
             return step < 0 || swap != null ? swap : new Found(passing,
-                    (execution.task(step) < 0 ? "" : "a task of ") + Sentences.name(preempt.owner())
+                    execution.prefix(step) + Sentences.name(preempt.owner())
                             + " is not preempted at " + preempt.place(),
                     List.of(step));
         }

@@ -101,6 +101,7 @@ final class Relevance {
 
     /** Adds the commands and faults, the losses, and all that a passing execution lacks. */
     void addLandmarks(Set<String> usual) {
+        addStashes();
         double ofFault = 2;
         double ofCommand = 0.9;
         int nextChange = -1;
@@ -148,6 +149,18 @@ final class Relevance {
                 raise(step, last && (named || guilty) ? OF_WRITER : 0);
                 raise(step, change.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
                 raise(step, named && rare || last && guilty && quoted ? IMPORTANT : 0);
+            }
+        }
+    }
+
+    /** Adds the next step of each actor that has stashed a message, which might have unstashed it. */
+    private void addStashes() {
+        Set<String> stashing = new HashSet<>();
+        for (int step = 0; step < relevance.length; step++) {
+            Sentences.Sentence sentence = sentences.of(step);
+            raise(step, !sentence.place().isEmpty() && stashing.remove(sentence.actor()) ? NOVEL : 0);
+            if (sentence.deeds().stream().anyMatch(deed -> deed.text().startsWith("stashes "))) {
+                stashing.add(sentence.actor());
             }
         }
     }

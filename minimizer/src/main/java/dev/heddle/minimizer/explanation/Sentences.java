@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Puts the steps of an execution into words. */
 public final class Sentences {
@@ -57,7 +58,7 @@ public final class Sentences {
     private final AnnotatedExecution execution;
     private final Deeds deeds;
     private final List<Sentence> all = new ArrayList<>();
-    /** The number of notes at each place. A rare place says more about a step than a frequent one. */
+    /** The number of steps at each place. A rare place says more about a step than a frequent one. */
     private final Map<String, Long> visits;
     /** The last step of each node that did nothing but change a value in a library. */
     private final Map<List<String>, Integer> bursts = new HashMap<>();
@@ -73,8 +74,8 @@ public final class Sentences {
     Sentences(AnnotatedExecution execution, Violation violation) {
         this.execution = execution;
         deeds = new Deeds(execution, violation);
-        visits = IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
-                .collect(Collectors.groupingBy(Note::place, Collectors.counting()));
+        visits = IntStream.range(0, execution.size()).boxed().flatMap(this::places)
+                .collect(Collectors.groupingBy(place -> place, Collectors.counting()));
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
     }
 
@@ -95,8 +96,7 @@ public final class Sentences {
     private Sentence describe(int step) {
         Event event = execution.event(step);
         List<Note> done = deeds.of(step);
-        String rarest = execution.notes(step).stream().map(Note::place).filter(place -> !place.isEmpty())
-                .min(Comparator.comparing(visits::get)).orElse("");
+        String rarest = rarestPlace(step);
         Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
                 : event instanceof Handover own ? own : null;
         // The reader knows the node whose view or connection has changed, but not the library's actor that did it.
@@ -104,7 +104,7 @@ public final class Sentences {
                 || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol());
         String actor = ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
                 ? name(Event.nodeOf(execution.owner(step)))
-                : (execution.task(step) < 0 ? "" : "a task of ") + name(execution.owner(step));
+                : execution.prefix(step) + name(execution.owner(step));
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
             continueBurst(step, actor, done);
         }
@@ -120,6 +120,18 @@ public final class Sentences {
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
                 place,
                 weight(step, done, !rarest.isEmpty()), done);
+    }
+
+    private Stream<String> places(int step) {
+        return execution.notes(step).stream().map(Note::place).filter(place -> !place.isEmpty()).distinct();
+    }
+
+    /** Returns the rarest line in the file that has most of a step's rare lines, or an empty text. */
+    private String rarestPlace(int step) {
+        Map<String, Double> rarity = places(step).collect(Collectors.toMap(
+                Sentences::file, place -> 1.0 / (visits.get(place) * visits.get(place)), Double::sum));
+        return places(step).min(Comparator.comparing((String place) -> -rarity.get(file(place)))
+                .thenComparing(visits::get)).orElse("");
     }
 
     private static boolean isMachinery(Handover handover) {
@@ -188,13 +200,17 @@ public final class Sentences {
         return kept;
     }
 
+    private static String file(String place) {
+        return place.substring(0, place.indexOf(':') + 1);
+    }
+
     private static boolean isLog(Note deed) {
         return deed.text().startsWith("logs ");
     }
 
     /** Returns a deed with its line. A send in another file than the sentence's is probably in a helper. */
     private static String clause(Note deed, String place) {
-        String file = place.replaceFirst("\\d+$", "");
+        String file = file(place);
         boolean plain = deed.place().isEmpty() || deed.place().equals(place)
                 || !deed.place().startsWith(file) && deed.text().matches("(?s)(sends|sets the timer) .*");
         return deed.text() + (plain ? "" : " (" + deed.place().replace(file, file.isEmpty() ? "" : "line ") + ")");
@@ -249,7 +265,7 @@ public final class Sentences {
                             ? "" : actor + " has waited for " + delay
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
                 case "AskTimeout" -> "an ask of " + actor + " times out after " + delay;
-                case "ReceiveTimeout" -> actor + " has been idle for " + delay;
+                case "ReceiveTimeout" -> actor + " gets its receive timeout of " + delay;
                 default ->
                     actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))
                             + " after " + delay;

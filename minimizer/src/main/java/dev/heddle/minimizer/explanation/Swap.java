@@ -39,6 +39,10 @@ record Swap(int early, int late) {
                     swaps.add(new Swap(good.get(early), bad.get(late)));
                 }
             }
+            if (!swaps.isEmpty() && !goodEvents.contains(badEvents.get(late))) {
+                // The executions have parted, so all later differences are only consequences.
+                break;
+            }
         }
         return swaps.stream().filter(swap -> swap.rank(failing, passing, end) > 0)
                 .max(Comparator.comparingInt(swap -> swap.rank(failing, passing, end))).orElse(null);

@@ -51,7 +51,7 @@ class ReportInChromium extends Browsing {
 
     private static RecordedExecution recorded(String name, List<String> lines) {
         Map<String, String> right = new TreeMap<>(Map.of("parcels", "1", "last", "Parcel{red}"));
-        return recorded(name, lines, new FirstDifference(SECOND_PARCEL, "", "the-bug",
+        return recorded(name, lines, new FirstDifference(SECOND_PARCEL, "the-bug",
                 "parcels 1 -> 2", "nothing changes", right));
     }
 
@@ -117,7 +117,7 @@ class ReportInChromium extends Browsing {
     @Test
     void omitsTheTableIfOnlySentMessagesDiffer() throws IOException {
         Map<String, String> right = new TreeMap<>(Map.of("parcels", "0", "last", "none"));
-        opened(1400, 900, recorded("minimized", STORY, new FirstDifference(PASSED_ON, "", "the-bug",
+        opened(1400, 900, recorded("minimized", STORY, new FirstDifference(PASSED_ON, "the-bug",
                 "sends Parcel{red} to n2", "nothing changes", right)));
         assertEquals("It first goes wrong here", page.text(".card.wrong h3"));
         assertEquals(true, page.evaluate("document.querySelector('.card.wrong table') === null").value());

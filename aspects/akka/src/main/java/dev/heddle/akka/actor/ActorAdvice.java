@@ -10,6 +10,7 @@ import akka.dispatch.Envelope;
 import akka.dispatch.Mailbox;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.TaskInvocation;
+import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.failure.HookError;
@@ -47,6 +48,9 @@ public final class ActorAdvice {
         ActorHost host = ActorHost.current();
         if (host != null) {
             host.sends(receiver, message);
+            if (message instanceof Terminate && !host.runsTests()) {
+                StoryAdvice.does("calls stop for " + receiver.self().path().name());
+            }
         }
     }
 

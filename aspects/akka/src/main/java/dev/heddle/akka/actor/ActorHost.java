@@ -7,7 +7,6 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.Cell;
 import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
-import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.persistence.PersistenceMessages;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.text.Texts;
@@ -68,11 +67,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     }
 
     /** Called before a message or a system message is enqueued. */
-    protected void sends(Cell receiver, Object message) {
-        if (message instanceof Terminate) {
-            StoryAdvice.does("calls stop for " + receiver.self().path().name());
-        }
-    }
+    protected void sends(Cell receiver, Object message) {}
 
     /** Returns the identity of a new actor: its node, its name in schedules, and if it belongs to the application. */
     protected abstract ActorIdentity identify(ActorCell cell);
