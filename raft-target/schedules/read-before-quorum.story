@@ -1,15 +1,15 @@
 linearizability violated by n1: no order of the operations explains the answers: c2 append w2 -> Committed{index=2} [1-2], c1 read -> Result{[w1]} [3-4]; 1 more answered
-   4. n1 gets its timer ElectionTimeout after 224ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n1, adds n1 to votes, and sends RequestVote to n2, n3 (line 199)  RaftActor.java:98
+   4. n1 gets its timer ElectionTimeout after 224ms, changes role from Follower to Candidate, term from 0 to 1, votedFor from none to n1, adds n1 to votes, and sends RequestVote to n2, n3  Elections.java:45
    5. n2 gets RequestVote{term=1 candidate=n1 lastLogIndex=0 lastLogTerm=0} from n1, changes term from 0 to 1, votedFor from none to n1, and sends VoteReply{term=1 voter=n2 granted=true} to n1  Terms.java:34
-   6. n1 gets VoteReply{term=1 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3  Raft.java:59
-   8. n1 gets append w1 from c1, adds 1:append w1 to log, and sends AppendEntries to n2, n3 (line 199)  RaftActor.java:102
+   6. n1 gets VoteReply{term=1 voter=n2 granted=true} from n2, changes role from Candidate to Leader, leader from none to n1, removes n1 from votes, changes progress from none to [1/0, 1/0, 1/0], and sends AppendEntries to n2, n3  Elections.java:146
+   8. n1 gets append w1 from c1, adds 1:append w1 to log, and sends AppendEntries to n2, n3           Replication.java:51
    9. n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[] leaderCommit=0} from n1, changes leader from none to n1, and sends AppendEntriesReply to n1  Rules.java:150
-  10. n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1] leaderCommit=0} from n1, adds 1:append w1 to log, sends AppendEntriesReply to n1, and sets the timer ElectionTimeout to 279ms  Rules.java:138
-  12. n1 gets AppendEntriesReply{term=1 follower=n2 success=true matchIndex=1} from n2, changes commitIndex from 0 to 1, lastApplied from 0 to 1, replaces 1/0 by 2/1 in progress, and answers c1 with Committed{index=1}  Outbox.java:84
-  13. n2 gets its timer ElectionTimeout after 279ms, changes role from Follower to Candidate, term from 1 to 2, votedFor from n1 to n2, leader from n1 to none, adds n2 to votes, reads element 0 of an array, and sends RequestVote to n1, n3  Log.java:102
+  10. n2 gets AppendEntries{term=1 leader=n1 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1] leaderCommit=0} from n1, adds 1:append w1 to log, sends AppendEntriesReply to n1, and sets the timer ElectionTimeout to 279ms  Log.java:179
+  12. n1 gets AppendEntriesReply{term=1 follower=n2 success=true matchIndex=1} from n2, changes commitIndex from 0 to 1, lastApplied from 0 to 1, replaces 1/0 by 2/1 in progress, and answers c1 with Committed{index=1}  WaitingClients.java:51
+  13. n2 gets its timer ElectionTimeout after 279ms, changes role from Follower to Candidate, term from 1 to 2, votedFor from n1 to n2, leader from n1 to none, adds n2 to votes, reads element 0 of an array (Log.java:102), and sends RequestVote to n1, n3  Elections.java:45
   16. c2 sends append w2 to n2
-  21. n3 gets AppendEntries{term=2 leader=n2 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1, 2:append w2] leaderCommit=0} from n2, adds 1:append w1, 2:append w2 to log, reads element 0 of an array (Entries.java:52), and sends AppendEntriesReply to n2  Rules.java:138
-  23. n2 gets AppendEntriesReply{term=2 follower=n3 success=true matchIndex=2} from n3, changes commitIndex from 0 to 2, lastApplied from 0 to 2, replaces 1/0 by 3/2 in progress, reads element 1 of an array (Log.java:121), and answers c2 with Committed{index=2}  Outbox.java:84
-  25. n1 gets read from c1, sends AppendEntries to n2, n3, and answers c1 with Result{[w1]}           Outbox.java:51
-  It first goes wrong at step 25 (Outbox.java:51). Without read-before-quorum, that step sends AppendEntries to n2, n3.
+  21. n3 gets AppendEntries{term=2 leader=n2 prevLogIndex=0 prevLogTerm=0 entries=[1:append w1, 2:append w2] leaderCommit=0} from n2, adds 1:append w1, 2:append w2 to log, reads element 0 of an array (Entries.java:52), and sends AppendEntriesReply to n2  Log.java:179
+  23. n2 gets AppendEntriesReply{term=2 follower=n3 success=true matchIndex=2} from n3, changes commitIndex from 0 to 2, lastApplied from 0 to 2, replaces 1/0 by 3/2 in progress, reads element 1 of an array (Log.java:121), and answers c2 with Committed{index=2}  WaitingClients.java:51
+  25. n1 gets read from c1, sends AppendEntries to n2, n3, and answers c1 with Result{[w1]}           Reads.java:100
+  It first goes wrong at step 25. Without read-before-quorum, that step sends AppendEntries to n2, n3.
   It passes if this happens before step 25: n1 gets RequestVote{term=2 candidate=n2 lastLogIndex=1 lastLogTerm=1} from n2 (Terms.java:101).

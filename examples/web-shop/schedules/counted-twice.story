@@ -1,8 +1,8 @@
 each-sale-once violated: database is {pekko_projection_management=[], pekko_projection_offset_store=[[sales, paid, 1, SEQ, false, 1767225626034]], sales=[[Order|1, 100], [Order|1, 100]]}; clients were told [200 paid 1]
   1923. 10.000s  c1 sends POST /orders/1 100 to n2
-  2030. 10.011s  n2 gets Done from n1
-  2032. 10.011s  a task of n2 runs                                                                    WebShop.java:40
+  2032. 10.011s  task 2 of n2 runs                                                                    WebShop.java:40
   2036. 10.012s  n2 answers c1 with HttpAnswer[status=200, body="paid 1"]
+  2209. 11.004s  n1 adds [Order|1, 100] to database sales, and sends "result of commit"               Sales.java:75
   2252. 11.300s  n1 crashes
   2279. 12.000s  n1 restarts
   2345. 12.798s  n1 starts n1, and logs "Starting up, Pekko version [1.1.5] .."                       WebShop.java:31

@@ -1,7 +1,7 @@
 no-progress violated by p1: c1 sent dine to p1 and was not answered as promised, although no fault happened
-   7. 0.100s  p2 gets dine from c1, adds c1 to guests, and sends TAKE to p2/fork (line 43)            Philosopher.java:45
+   7. 0.100s  p2 gets dine from c1, adds c1 to guests, and sends TAKE to p2/fork (line 43)            Philosopher.java:41
    8. 0.100s  p2/fork gets TAKE from p2, calls add on an ArrayDeque (line 27), and sends TAKEN to p2  Fork.java:41
-   9. 0.100s  p1 gets dine from c1, adds c1 to guests, and sends TAKE to p1/fork (line 43)            Philosopher.java:45
+   9. 0.100s  p1 gets dine from c1, adds c1 to guests, and sends TAKE to p1/fork (line 43)            Philosopher.java:41
   10. 0.100s  p1/fork gets TAKE from p1, calls add on an ArrayDeque (line 27), and sends TAKEN to p1  Fork.java:41
   11. 0.100s  p2 gets TAKEN from p2/fork, changes held from 0 to 1, and sends TAKE to p1 (line 56)    Philosopher.java:54
   12. 0.100s  p1 gets TAKEN from p1/fork, changes held from 0 to 1, and sends TAKE to p2 (line 56)    Philosopher.java:54
