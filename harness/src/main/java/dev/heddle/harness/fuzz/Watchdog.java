@@ -145,7 +145,9 @@ public final class Watchdog {
         allocatedBytes += sample.heap().allocatedBytes() - last.heap().allocatedBytes();
         spentNanos += withWaiting ? sample.chanceNanosSince(last) : Math.max(0, sample.cpuNanos() - last.cpuNanos());
         if (allocatedBytes > FILLS_HEAP_BYTES && sample.heap().allocatedBytes() != last.heap().allocatedBytes()) {
-            spentNanos += sample.heap().collectorNanos() - last.heap().collectorNanos();
+            // Collectors report the time on the wall clock, which grows with the load of the machine.
+            spentNanos += Math.min(sample.heap().collectorNanos() - last.heap().collectorNanos(),
+                    sample.processCpuNanos() - last.processCpuNanos());
         }
     }
 }

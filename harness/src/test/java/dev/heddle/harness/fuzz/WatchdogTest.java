@@ -120,7 +120,15 @@ class WatchdogTest {
         heap = new ThreadSample.Heap(1000, 2 * LIMIT_NANOS);
         assertEquals(0, hangsAfter(Activity.RUNNING, 0, 1, 1));
         heap = new ThreadSample.Heap(Runtime.getRuntime().maxMemory(), 4 * LIMIT_NANOS);
+        process += 2 * LIMIT_NANOS;
         assertEquals(1, hangsAfter(Activity.RUNNING, 0, 1, 1));
+    }
+
+    @Test
+    void aCollectorThatWaitsForAProcessorIsNoHang() {
+        assertEquals(0, hangsAfter(Activity.RUNNING, 0, 1, 2));
+        heap = new ThreadSample.Heap(Runtime.getRuntime().maxMemory(), 2 * LIMIT_NANOS);
+        assertEquals(0, hangsAfter(Activity.RUNNING, 0, 1, 1));
     }
 
     @Test
