@@ -13,6 +13,7 @@ public final class Node {
     private int incarnation;
     private boolean up;
     private boolean reserved;
+    private boolean server;
     private Object handle;
     private long crashSeed;
     private boolean lostPower;
@@ -77,6 +78,16 @@ public final class Node {
     /** Keeps the node from starting with the other nodes. */
     public void reserve() {
         reserved = true;
+    }
+
+    /** Returns true if the node is infrastructure, such as a broker, and not a part of the application. */
+    public boolean isServer() {
+        return server;
+    }
+
+    /** Makes the node {@linkplain #isServer a server} for all executions. */
+    public void markAsServer() {
+        server = true;
     }
 
     public NodeDisk disk() {
