@@ -1,38 +1,62 @@
 package dev.heddle.api;
 
-import java.util.Map;
+import dev.heddle.api.internal.ProcessSettings;
+import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
- * A node that is a process. Created by {@link Scenario#process}. The methods return changed copies.
- *
- * @param name the name of the node, which is also its host name
- * @param properties the system properties
- * @param environment the environment variables
+ * A node that is a process. Created by {@code Scenario.process} and {@link Scenario#server}. The methods return changed
+ * copies.
  */
-public record ProcessSpec(
-        String name, ApplicationMain main, Map<String, String> properties, Map<String, String> environment)
-        implements NodeSpec<Object> {
+public final class ProcessSpec implements NodeSpec<Object> {
+    private final String name;
+    private final ProcessSettings settings;
 
-    public ProcessSpec {
-        Objects.requireNonNull(name, "name");
-        Objects.requireNonNull(main, "main");
+    ProcessSpec(String name, String... arguments) {
+        this(name, new ProcessSettings());
+        settings.arguments.addAll(List.of(arguments));
+    }
+
+    private ProcessSpec(String name, ProcessSettings settings) {
+        this.name = Objects.requireNonNull(name, "name");
+        this.settings = settings;
+    }
+
+    /** Returns the name of the node, which is also its host name. */
+    @Override
+    public String name() {
+        return name;
     }
 
     /** Sets a system property, as {@code java -Dname=value} does. Such properties override {@code application.conf}. */
     public ProcessSpec property(String key, String value) {
-        return new ProcessSpec(name, main, with(properties, key, value), environment);
+        return with(copy -> copy.properties.put(key, Objects.requireNonNull(value, key)));
     }
 
     /** Sets an environment variable. */
     public ProcessSpec env(String variable, String value) {
-        return new ProcessSpec(name, main, properties, with(environment, variable, value));
+        return with(copy -> copy.environment.put(variable, Objects.requireNonNull(value, variable)));
     }
 
-    private static Map<String, String> with(Map<String, String> values, String key, String value) {
-        Map<String, String> more = new TreeMap<>(values);
-        more.put(key, Objects.requireNonNull(value, key));
-        return more;
+    /** Writes a simulated file, such as a server's configuration, before each start of the process. */
+    public ProcessSpec file(String path, String text) {
+        return with(copy -> copy.files.put(path, Objects.requireNonNull(text, path)));
+    }
+
+    /** Adds a host name under which other processes reach this one, such as {@code zk.example.com}. */
+    public ProcessSpec host(String hostName) {
+        return with(copy -> copy.hosts.add(Objects.requireNonNull(hostName, "hostName")));
+    }
+
+    ProcessSpec with(Consumer<ProcessSettings> change) {
+        ProcessSettings copy = settings.copy();
+        change.accept(copy);
+        return new ProcessSpec(name, copy);
+    }
+
+    @Override
+    public String toString() {
+        return name;
     }
 }

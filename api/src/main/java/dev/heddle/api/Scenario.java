@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -98,7 +97,7 @@ public final class Scenario {
 
     /** Creates a scenario of processes that start differently, for example with different roles. */
     public static Scenario processes(int size, ApplicationMain.OfNode main) {
-        return of(nodes(size, i -> new ProcessSpec("n" + i, () -> main.run(i), Map.of(), Map.of())));
+        return of(nodes(size, i -> process("n" + i, arguments -> main.run(i))));
     }
 
     /** Creates a scenario of processes that each have their own name, main method and settings. */
@@ -108,7 +107,21 @@ public final class Scenario {
 
     /** Describes a process: {@code process("worker", Worker::main, "--port", "7002").env("ROLE", "backend")}. */
     public static ProcessSpec process(String name, ApplicationMain.WithArguments main, String... arguments) {
-        return new ProcessSpec(name, () -> main.run(arguments.clone()), Map.of(), Map.of());
+        return new ProcessSpec(name, arguments).with(settings -> settings.main = Objects.requireNonNull(main, "main"));
+    }
+
+    /** Describes a process of the application that has a class path of its own. */
+    public static ProcessSpec process(String name, Program program, String... arguments) {
+        return new ProcessSpec(name, arguments)
+                .with(settings -> settings.program = Objects.requireNonNull(program, "program"));
+    }
+
+    /**
+     * Describes a process that is infrastructure, such as ZooKeeper. It gets few faults and no preemptions, and stories
+     * leave out its inner work. The application starts once each server listens on a port.
+     */
+    public static ProcessSpec server(String name, Program program, String... arguments) {
+        return process(name, program, arguments).with(settings -> settings.server = true);
     }
 
     /**
@@ -125,6 +138,13 @@ public final class Scenario {
     /** Adds simulated services that the nodes call, such as an {@code HttpService} or an {@code H2Database}. */
     public Scenario uses(Service<?>... services) {
         definition.services().addAll(List.of(services));
+        Stream.of(services).forEach(service -> service.servers().forEach(definition::addServer));
+        return this;
+    }
+
+    /** Adds {@linkplain #server servers} to a scenario of processes. */
+    public Scenario uses(ProcessSpec... servers) {
+        Stream.of(servers).forEach(definition::addServer);
         return this;
     }
 
@@ -152,7 +172,7 @@ public final class Scenario {
     /** Lets clients send commands to any node. */
     @SafeVarargs
     public final Scenario clientsSend(Function<Draws, Object>... messages) {
-        return clientsSend(List.copyOf(definition.specs()), messages);
+        return clientsSend(definition.application(), messages);
     }
 
     /** Lets clients send commands to the actor at a path, such as {@code /user/shop}. Needs processes. */
@@ -162,7 +182,7 @@ public final class Scenario {
     }
 
     private List<? extends NodeSpec<?>> actorsAt(String path) {
-        return definition.specs().stream().map(node -> node.child(path)).toList();
+        return definition.application().stream().map(node -> node.child(path)).toList();
     }
 
     /** Lets clients send commands to any of these nodes. */
@@ -186,7 +206,7 @@ public final class Scenario {
     /** Lets clients send commands with a reply address to any node. */
     @SafeVarargs
     public final Scenario clientsAsk(BiFunction<Draws, Client, Object>... messages) {
-        return clientsAsk(List.copyOf(definition.specs()), messages);
+        return clientsAsk(definition.application(), messages);
     }
 
     /** Lets clients send commands with a reply address to the actor with a path in any process. Needs processes. */

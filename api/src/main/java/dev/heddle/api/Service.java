@@ -1,5 +1,7 @@
 package dev.heddle.api;
 
+import java.util.List;
+
 /**
  * A simulated service outside of the nodes, such as a database or a payment provider. All nodes share it, and it
  * survives their crashes. Add it to a scenario with {@link Scenario#uses}.
@@ -16,4 +18,9 @@ public interface Service<S> {
 
     /** Returns the state in the current execution. */
     S state();
+
+    /** Returns the {@linkplain Scenario#server servers} that the service consists of; none by default. */
+    default List<ProcessSpec> servers() {
+        return List.of();
+    }
 }

@@ -138,7 +138,7 @@ public final class Instructions {
             thread.process.onCatch.accept(thrown);
         }
         if (thread != null && StepNotes.current() != null
-                && Frames.site(thread.process.jvm::isApplication).callee().equals("caught")) {
+                && Frames.site(thread.process::isApplication).callee().equals("caught")) {
             StepNotes.note(Note.Kind.ACTION, () -> "runs into " + SimulatedJvm.withoutEffect(
                     () -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of)));
         }

@@ -33,6 +33,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     private SimulatedThread outerMounted;
     private SimulatedThread outerRunning;
     private boolean lenderInterrupted;
+    private ClassLoader lenderLoader;
     /** The locks of {@code java.util.concurrent} that the worker has taken. */
     private final List<Object> owned = new ArrayList<>();
 
@@ -59,6 +60,10 @@ final class RealThread implements ExecutionThreads.Waiter {
         carrier.mounted = simulated;
         carrier.running = simulated;
         lenderInterrupted = Thread.interrupted();
+        lenderLoader = carrier.thread.getContextClassLoader();
+        if (outerMounted == null || outerMounted.process != simulated.process) {
+            useLoader(simulated.process.loader);
+        }
         swapLocals();
         passLocks(IDLE_WORKER, carrier.thread);
     }
@@ -72,8 +77,12 @@ final class RealThread implements ExecutionThreads.Waiter {
         }
         carrier.mounted = outerMounted;
         carrier.running = outerRunning;
-        if (carrier.thread.getContextClassLoader() != simulated.process.jvm.loader && outerMounted == null) {
-            carrier.thread.setContextClassLoader(simulated.process.jvm.loader);
+        useLoader(lenderLoader);
+    }
+
+    private void useLoader(ClassLoader loader) {
+        if (simulated.carrier.thread.getContextClassLoader() != loader) {
+            simulated.carrier.thread.setContextClassLoader(loader);
         }
     }
 

@@ -21,7 +21,6 @@ import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.RewriterOwner;
-import dev.heddle.jvm.rewriting.Scope;
 import java.lang.invoke.MethodHandles;
 import java.sql.Driver;
 import java.time.Duration;
@@ -71,7 +70,7 @@ public final class SimulatedJvm {
     /**
      * Creates the JVM of a world.
      *
-     * @param loader the context class loader of all threads
+     * @param loader the class loader of all processes that have none of their own
      * @param statics the static state until {@link #reset} is called
      */
     public SimulatedJvm(World world, ClassLoader loader, StaticState statics) {
@@ -93,7 +92,7 @@ public final class SimulatedJvm {
         // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
         port.log().notes().locateBy(() -> SimulatedThread.currentOwner() != null
                 && (world.cluster().ranApplication() || accesses.notes.hasAny())
-                        ? Frames.site(this::isApplication)
+                        ? Frames.site(SimulatedProcess.current()::isApplication)
                         : Note.Site.NONE);
     }
 
@@ -239,10 +238,11 @@ public final class SimulatedJvm {
         SimulatedJvm outerJvm = carrier.jvm;
         SimulatedThread outer = carrier.running;
         ClassLoader outerLoader = thread.getContextClassLoader();
+        ClassLoader observedLoader = outer != null && outerJvm == this ? outer.process.loader : loader;
         carrier.jvm = this;
         carrier.running = null;
         // Libraries find their configuration and services through the context class loader.
-        thread.setContextClassLoader(loader);
+        thread.setContextClassLoader(observedLoader);
         try {
             return code.get();
         } finally {
@@ -318,10 +318,6 @@ public final class SimulatedJvm {
         } else {
             port.remark(race.remark());
         }
-    }
-
-    boolean isApplication(String className) {
-        return loader instanceof RewriterOwner own && own.scope(className) == Scope.APPLICATION;
     }
 
     /** Releases the objects of the application that only the search for races still refers to. */

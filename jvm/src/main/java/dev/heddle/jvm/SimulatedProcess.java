@@ -6,6 +6,8 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.Census;
+import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.rewriting.Scope;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,6 +39,7 @@ public final class SimulatedProcess {
     SimulatedThread main;
     private final List<Resource> resources = new ArrayList<>();
     StaticState statics;
+    ClassLoader loader;
     /** The environment variables, or null if they are those of Heddle's own process. */
     private Map<String, String> environment;
     Thread.UncaughtExceptionHandler defaultHandler;
@@ -73,6 +76,7 @@ public final class SimulatedProcess {
         this.jvm = jvm;
         this.node = node;
         this.statics = statics;
+        loader = jvm.loader;
         startNanos = jvm.port.nowNanos();
         incarnation = node == null ? 0 : node.incarnation();
     }
@@ -124,6 +128,20 @@ public final class SimulatedProcess {
         environment = Collections.unmodifiableMap(all);
     }
 
+    /** Returns the loader that the process has as its system class loader. By default, it is the scenario's. */
+    public ClassLoader loader() {
+        return loader;
+    }
+
+    /** Gives the process a class path of its own, before any of its code runs. */
+    public void loadsFrom(ClassLoader own) {
+        loader = own;
+    }
+
+    boolean isApplication(String className) {
+        return loader instanceof RewriterOwner own && own.scope(className) == Scope.APPLICATION;
+    }
+
     public SimulatedMachine machine() {
         return jvm.machine(node);
     }
@@ -156,10 +174,10 @@ public final class SimulatedProcess {
      * @param kind the word for such things, such as {@code threads}
      */
     public void track(String kind, Census.Item item) {
-        if (node != null) {
+        if (node != null && !node.isServer()) {
             Throwable created = SimulatedJvm.outside(Throwable::new);
             jvm.world.census().add(
-                    node, kind, () -> SimulatedJvm.outside(() -> Frames.origin(created, jvm::isApplication)), item);
+                    node, kind, () -> SimulatedJvm.outside(() -> Frames.origin(created, this::isApplication)), item);
         }
     }
 

@@ -180,7 +180,7 @@ public final class SimulatedThread {
     void startAsMain(Runnable code) {
         Thread thread = new Thread(null, code, name, 0, false);
         thread.setDaemon(false);
-        thread.setContextClassLoader(process.jvm.loader);
+        thread.setContextClassLoader(process.loader);
         IdentityHashes.assign(thread, process.statics.seed());
         register(thread);
         owner = process.node().endpoint();

@@ -108,11 +108,11 @@ public final class StaticState {
 
     /** Returns the system properties of a JVM whose system class loader is {@code loader}. */
     public Properties properties(Properties real, ClassLoader loader) {
-        if (properties == null && defined != null) {
-            properties = (Properties) defined.properties(real, loader).clone();
-        } else if (properties == null) {
-            properties = (Properties) real.clone();
-            properties.putAll(region.properties());
+        if (properties == null) {
+            properties = (Properties) (defined == null ? real : defined.properties(real, loader)).clone();
+            if (defined == null) {
+                properties.putAll(region.properties());
+            }
             if (loader instanceof RewriterOwner owner) {
                 properties.put("java.class.path", owner.classPath());
             }

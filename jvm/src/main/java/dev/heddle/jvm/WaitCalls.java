@@ -155,7 +155,7 @@ public final class WaitCalls {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
             if (StepNotes.current() != null
-                    && Frames.site(thread.process.jvm::isApplication).callee().startsWith("Object.")) {
+                    && Frames.site(thread.process::isApplication).callee().startsWith("Object.")) {
                 StepNotes.current().add(Note.Kind.ACTION, all ? "calls notifyAll" : "calls notify", "");
             }
             thread.process.jvm.locks.notifyWaiters(thread.process.jvm, lock, all);

@@ -59,6 +59,11 @@ final class CacheFolder {
         return file(folder, key + JAR);
     }
 
+    /** Returns the file of a resolved class path, or null if the folder is null or cannot be used. */
+    static Path classPath(Path folder, String key) {
+        return file(folder, key + ".classpath");
+    }
+
     private static Path file(Path folder, String name) {
         if (folder == null) {
             return null;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
@@ -33,6 +34,7 @@ final class LoadedCode implements CodeUnderTest {
     private final ClassPath classPath;
     private final Scopes scopes;
     private final Set<String> libraries = new ConcurrentSkipListSet<>();
+    private final Queue<LoadedCode> programs = new ConcurrentLinkedQueue<>();
 
     LoadedCode(ClassPath classPath, Scopes scopes) {
         this.classPath = classPath;
@@ -54,12 +56,21 @@ final class LoadedCode implements CodeUnderTest {
         }
     }
 
+    /** Adds the code of a program with its own class path. Of two versions of a file, the first is shown. */
+    void include(LoadedCode program) {
+        programs.add(program);
+    }
+
+    private Stream<LoadedCode> withPrograms() {
+        return Stream.concat(Stream.of(this), programs.stream());
+    }
+
     private static String nameOf(Class<?> type) {
         return type.getName().replace('.', '/');
     }
 
     private Stream<boolean[]> flags() {
-        return application.stream().map(BranchProbes::of).filter(Objects::nonNull);
+        return withPrograms().flatMap(code -> code.application.stream()).map(BranchProbes::of).filter(Objects::nonNull);
     }
 
     @Override
@@ -82,20 +93,30 @@ final class LoadedCode implements CodeUnderTest {
 
     @Override
     public List<SourceFile> sources() {
+        Map<String, SourceFile> byPath = new TreeMap<>();
+        withPrograms().flatMap(code -> code.ownSources().stream()).forEach(file -> byPath.putIfAbsent(file.path(), file));
+        return List.copyOf(byPath.values());
+    }
+
+    private List<SourceFile> ownSources() {
         return analysis().sources((name, path) -> SourceLookup.read(classPath.find(name + ".class").path(), path));
     }
 
     @Override
     public List<String> source(String file) {
+        List<List<String>> texts = withPrograms().flatMap(code -> code.texts(file)).distinct().toList();
+        // Two packages may have a file of this name, and the wrong one would mislead.
+        return texts.size() == 1 ? texts.get(0) : List.of();
+    }
+
+    private Stream<List<String>> texts(String file) {
         Set<List<Object>> folders = new HashSet<>();
-        List<List<String>> texts = application.stream().map(LoadedCode::nameOf).flatMap(name -> {
+        return application.stream().map(LoadedCode::nameOf).flatMap(name -> {
             Path classes = classPath.find(name + ".class").path();
             return folders.add(List.of(classes, packageOf(name)))
                     ? Stream.of(SourceLookup.read(classes, packageOf(name) + file))
                     : Stream.empty();
-        }).filter(lines -> !lines.isEmpty()).distinct().toList();
-        // Two packages may have a file of this name, and the wrong one would mislead.
-        return texts.size() == 1 ? texts.get(0) : List.of();
+        }).filter(lines -> !lines.isEmpty());
     }
 
     @Override
@@ -129,6 +150,7 @@ final class LoadedCode implements CodeUnderTest {
 
     @Override
     public List<Remark> remarks() {
-        return libraries.stream().map(name -> new Remark(Remark.Topic.NOT_PREEMPTED, name)).toList();
+        return withPrograms().flatMap(code -> code.libraries.stream()).distinct()
+                .map(name -> new Remark(Remark.Topic.NOT_PREEMPTED, name)).toList();
     }
 }

@@ -5,11 +5,11 @@ public final class LoadingException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    LoadingException(String message) {
+    public LoadingException(String message) {
         super(message);
     }
 
-    LoadingException(String message, Throwable cause) {
+    public LoadingException(String message, Throwable cause) {
         super(message, cause);
     }
 }

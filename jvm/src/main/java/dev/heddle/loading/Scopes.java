@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +25,13 @@ final class Scopes {
     private final Set<String> roots;
     /** The actor library, or null. */
     private final Library library;
+    private final boolean server;
     final boolean hasLoggingBackend;
     private final Map<String, Scope> byName = new ConcurrentHashMap<>();
     private final Map<Path, Boolean> byJar = new ConcurrentHashMap<>();
 
-    Scopes(ClassPath classPath, Library library) {
+    Scopes(ClassPath classPath, Library library, Purpose purpose) {
+        server = purpose.server();
         this.classPath = classPath;
         this.library = library;
         hasLoggingBackend = LoggingBackend.MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
@@ -37,7 +40,10 @@ final class Scopes {
                 .filter(entry -> entry instanceof ClassPathEntry.Folder
                         || entry.path().toString().endsWith("-tests.jar")
                         || classPath.indexOf(entry) == 0 && entry.mentions(API))
-                .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toSet());
+                .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
+        if (purpose.mainClass() != null) {
+            roots.add(root(purpose.mainClass().replace('.', '/')));
+        }
     }
 
     private static ProjectSettings readSettings(ClassPath classPath) {
@@ -60,6 +66,9 @@ final class Scopes {
 
     /** Returns true or false if the name of a class decides that it belongs to the application or not. */
     Optional<Boolean> byPackage(String name) {
+        if (server) {
+            return Optional.of(false);
+        }
         String dotted = name.replace('/', '.');
         boolean related =
                 roots.contains(root(name)) && ApplicationCode.contains(dotted)

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.jar.Attributes.Name;
@@ -37,23 +38,37 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private static final String LOGGING = "org.slf4j.";
 
     private final ClassPath classPath;
+    private final String classPathText;
     private final Scopes scopes;
     private final TargetClasses classes;
+    /** The loader of the classes that all processes share. An optional part of the API may be the scenario's. */
+    private final ClassLoader shared;
+    /** The loader of all that the class path lacks. In a test, the parent has libraries that a program must not see. */
+    private final ClassLoader fallback;
     final LoadedCode code;
+    final Path cache;
+    /** The class paths of the scenario's programs, by their entries and their purpose. */
+    final Map<List<Object>, TargetClassPath> programs = new ConcurrentHashMap<>();
     private final Map<Path, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
     /** The manifests of all jars, or null until they are needed. Each actor system reads them when it starts. */
     private volatile List<URL> manifests;
 
-    TargetClassLoader(ClassPath classPath, Library library, ClassLoader parent, Path cache) {
+    TargetClassLoader(ClassPath classPath, Purpose purpose, ClassLoader parent, Path cache) {
         // A name would appear in every stack trace, where some tests look for the names of classes.
         super(parent);
         // Without this call, the flags of the JVM would decide, and the same seed could give another execution.
         setDefaultAssertionStatus(true);
         IdentityHashes.assignToModuleOf(this);
         this.classPath = classPath;
+        classPathText = String.join(
+                File.pathSeparator, classPath.entries().stream().map(entry -> entry.path().toString()).toList());
+        this.cache = cache;
+        shared = Objects.requireNonNullElse(purpose.scenario(), parent);
+        fallback = purpose.scenario() == null ? parent : ClassLoader.getPlatformClassLoader();
+        Library library = Library.on(classPath);
         Aspects aspects = Aspects.of(library, parent);
-        scopes = new Scopes(classPath, library);
+        scopes = new Scopes(classPath, library, purpose);
         code = new LoadedCode(classPath, scopes);
         classes = new TargetClasses(classPath, aspects, this::classBytes, scopes, cache);
         classes.checkOnce(() -> aspects.joinPoints().requireAll(
@@ -87,8 +102,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
 
     @Override
     public String classPath() {
-        return String.join(
-                File.pathSeparator, classPath.entries().stream().map(entry -> entry.path().toString()).toList());
+        return classPathText;
     }
 
     @Override
@@ -107,13 +121,13 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
             if (loaded == null) {
                 loaded = switch (Origin.of(name)) {
                     case PLATFORM_FIRST -> fromFirst(name, ClassLoader.getPlatformClassLoader());
-                    case PARENT_FIRST -> fromFirst(name, getParent());
+                    case PARENT_FIRST -> fromFirst(name, shared);
                     case REDEFINED -> redefine(name);
                     case CLASS_PATH_ONLY -> findClass(name);
                     case CLASS_PATH_FIRST -> {
                         Class<?> own = define(name);
                         yield own != null ? own
-                                : name.startsWith(LOGGING) ? redefine(name) : getParent().loadClass(name);
+                                : name.startsWith(LOGGING) ? redefine(name) : fallback.loadClass(name);
                     }
                 };
             }
@@ -223,7 +237,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     @Override
     public URL getResource(String name) {
         URL own = SimulatedJvm.outside(() -> findResource(name));
-        return own != null || Origin.isLibraryResource(name) ? own : getParent().getResource(name);
+        return own != null || Origin.isLibraryResource(name) ? own : fallback.getResource(name);
     }
 
     @Override
@@ -238,7 +252,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private List<URL> urls(String name) throws IOException {
         List<URL> urls = new ArrayList<>(SimulatedJvm.outside(() -> classPath.urls(name)));
         if (!Origin.isLibraryResource(name)) {
-            urls.addAll(Collections.list(getParent().getResources(name)));
+            urls.addAll(Collections.list(fallback.getResources(name)));
         }
         return urls;
     }

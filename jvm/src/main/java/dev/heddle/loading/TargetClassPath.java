@@ -30,7 +30,7 @@ public final class TargetClassPath implements AutoCloseable {
     private final Library library;
     private final TargetClassLoader loader;
 
-    private TargetClassPath(ClassPath classPath, ClassLoader parent, Path cache) {
+    private TargetClassPath(ClassPath classPath, Purpose purpose, ClassLoader parent, Path cache) {
         this.classPath = classPath;
         this.library = Library.on(classPath);
         for (String needed : List.of("scala.Option", "com.typesafe.config.Config")) {
@@ -43,7 +43,7 @@ public final class TargetClassPath implements AutoCloseable {
         } catch (IllegalStateException e) {
             throw new LoadingException(e.getMessage(), e);
         }
-        this.loader = new TargetClassLoader(classPath, library, parent, cache);
+        this.loader = new TargetClassLoader(classPath, purpose, parent, cache);
     }
 
     /**
@@ -63,6 +63,31 @@ public final class TargetClassPath implements AutoCloseable {
      * @param cache the folder for woven classes, or null to keep none
      */
     static TargetClassPath open(List<Path> classPath, ClassLoader parent, Path cache) {
+        return open(classPath, Purpose.SCENARIO, parent, cache);
+    }
+
+    /**
+     * Returns the class path of one of a scenario's programs. It is opened once, and closed with the scenario's. Must
+     * be called outside of any simulation.
+     *
+     * @param scenario the {@link #loader} of the scenario's class path
+     * @param server true if none of the classes belongs to the application
+     * @throws LoadingException if the class path cannot be opened
+     */
+    public static TargetClassPath ofProgram(
+            ClassLoader scenario, List<Path> classPath, String mainClass, boolean server) {
+        TargetClassLoader owner = (TargetClassLoader) scenario;
+        Purpose purpose = new Purpose(scenario, mainClass, server);
+        return owner.programs.computeIfAbsent(List.of(classPath, purpose), unknown -> {
+            TargetClassPath opened = open(classPath, purpose, owner.getParent(), owner.cache);
+            if (!server) {
+                owner.code.include(opened.loader.code);
+            }
+            return opened;
+        });
+    }
+
+    private static TargetClassPath open(List<Path> classPath, Purpose purpose, ClassLoader parent, Path cache) {
         ClassPath opened = ClassPath.open(classPath);
         try {
             if (Library.on(opened) == null) {
@@ -72,7 +97,7 @@ public final class TargetClassPath implements AutoCloseable {
             }
             // Woven code needs AspectJ's runtime. If the application has its own, that comes first.
             opened = opened.followedBy(List.of(BundledJars.file(WeaverLoader.FOLDER + "aspectjrt.jar")));
-            return new TargetClassPath(opened, parent, cache);
+            return new TargetClassPath(opened, purpose, parent, cache);
         } catch (RuntimeException | Error e) {
             opened.close();
             throw e;
@@ -164,6 +189,7 @@ public final class TargetClassPath implements AutoCloseable {
     public boolean isReusable() {
         return Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getContextClassLoader() == loader)
+                && loader.programs.values().stream().allMatch(TargetClassPath::isReusable)
                 && !SimulatedJvm.hasBrokenClass(loader)
                 && loader.code.application.stream().noneMatch(LastingState::isIn);
     }
@@ -205,6 +231,7 @@ public final class TargetClassPath implements AutoCloseable {
     /** Closes the jars. Classes that are not loaded yet cannot be loaded afterwards. */
     @Override
     public void close() {
+        loader.programs.values().forEach(TargetClassPath::close);
         classPath.close();
     }
 }

@@ -152,7 +152,7 @@ class FingerprintsTest {
                 byte[] own = classPath.read(name + ".class");
                 return own != null ? own
                         : ofParent.getOrDefault(name, Resources.bytes(getClass().getClassLoader(), name + ".class"));
-            }, new Scopes(classPath, null), cache);
+            }, new Scopes(classPath, null, Purpose.SCENARIO), cache);
             classes.find("lib.First");
             return classes.find("lib.Second").bytes();
         }

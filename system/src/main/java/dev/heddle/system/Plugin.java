@@ -1,14 +1,17 @@
 package dev.heddle.system;
 
+import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
-import dev.heddle.system.process.ProcessSystem;
+import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.Resident;
 import dev.heddle.system.scenario.DefinedScenario;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** An actor library, as a plug-in of the processes under test. The defaults describe processes without one. */
@@ -33,12 +36,22 @@ public interface Plugin {
     }
 
     /**
-     * Checks the library's settings in a scenario, adds its invariants, and returns the function that opens the system.
+     * Returns the function that opens a system whose nodes are actors.
      *
-     * @throws IllegalArgumentException if the settings are invalid
+     * @throws IllegalArgumentException if the library's settings are invalid
      */
-    default Function<World, TargetSystem> prepare(DefinedScenario scenario) {
-        return world -> new ProcessSystem(scenario, world, system -> host -> new Resident() {});
+    default Function<World, TargetSystem> prepareActors(DefinedScenario scenario) {
+        throw new IllegalArgumentException("the nodes are no processes, but the class path has no actor library");
+    }
+
+    /**
+     * Adds the library's invariants to a scenario of processes. Returns the function that creates the state which the
+     * processes of one class loader share.
+     *
+     * @throws IllegalArgumentException if the library's settings are invalid
+     */
+    default BiFunction<World, SimulatedJvm, Deployment> prepareProcesses(Definition scenario, ClassLoader loader) {
+        return (world, jvm) -> host -> new Resident() {};
     }
 
     /** Called for each new process whose main thread runs tests. */

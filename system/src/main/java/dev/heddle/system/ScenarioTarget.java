@@ -13,6 +13,8 @@ import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.system.process.Installation;
+import dev.heddle.system.process.ProcessSystem;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +33,12 @@ final class ScenarioTarget implements Target {
         definition = scenario.definition();
         definition.clientCommands().complete(scenario.loader(), plugin.addresses());
         commands = definition.commands();
-        systems = plugin.prepare(scenario);
+        if (definition.hasProcesses()) {
+            List<Installation> installations = new Installations(scenario, plugin).ofNodes();
+            systems = world -> new ProcessSystem(scenario, world, installations);
+        } else {
+            systems = plugin.prepareActors(scenario);
+        }
     }
 
     @Override

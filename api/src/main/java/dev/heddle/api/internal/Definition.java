@@ -16,11 +16,9 @@ import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,14 +78,20 @@ public final class Definition {
     /** The property that reads acknowledged commands back, or null. */
     AcknowledgedCommands readBacks;
 
-    private final List<NodeSpec<?>> specs;
-    private final List<String> names;
+    private List<NodeSpec<?>> specs;
+    private List<String> names;
 
     public Definition(List<? extends NodeSpec<?>> nodes) {
+        setNodes(nodes);
+        limits = hasProcesses() ? PROCESS_LIMITS : Limits.DEFAULT;
+    }
+
+    /** Checks and sets the nodes. Servers come last, so that the application's nodes keep their numbers. */
+    private void setNodes(List<? extends NodeSpec<?>> nodes) {
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("a scenario needs at least one node: Scenario.of(node(…), …)");
         }
-        Set<String> seen = new LinkedHashSet<>();
+        Set<String> seen = new HashSet<>();
         for (NodeSpec<?> node : nodes) {
             if (node == null) {
                 throw new IllegalArgumentException("a node of the scenario is null; create it before Scenario.of(…)");
@@ -101,9 +105,29 @@ public final class Definition {
                         + " either all from node(…) or all from process(…)");
             }
         }
-        specs = List.copyOf(nodes);
-        names = List.copyOf(seen);
-        limits = hasProcesses() ? PROCESS_LIMITS : Limits.DEFAULT;
+        specs = List.copyOf(nodes.stream().sorted(Comparator.comparing(ProcessSettings::isServer)).toList());
+        names = specs.stream().map(NodeSpec::name).toList();
+    }
+
+    public void addServer(ProcessSpec server) {
+        if (!hasProcesses()) {
+            throw new IllegalArgumentException("the server '" + server + "' needs nodes that are processes; create the"
+                    + " scenario with Scenario.processes(…)");
+        } else if (!ProcessSettings.isServer(server)) {
+            throw new IllegalArgumentException("'" + server + "' is no server; create it with Scenario.server(…), or"
+                    + " pass it to Scenario.processes(…)");
+        }
+        setNodes(Stream.concat(specs.stream(), Stream.of(server)).toList());
+    }
+
+    /** Returns the nodes that are no servers. */
+    public List<NodeSpec<?>> application() {
+        return specs.stream().filter(node -> !ProcessSettings.isServer(node)).toList();
+    }
+
+    /** Returns the settings of the process with an index. */
+    public ProcessSettings process(int node) {
+        return ProcessSettings.of(specs.get(node));
     }
 
     /** Returns the settings of a scenario, which has no public method for them. */

@@ -13,11 +13,14 @@ import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.Plugin;
-import dev.heddle.system.process.ProcessSystem;
+import dev.heddle.system.process.Deployment;
 import dev.heddle.system.scenario.DefinedScenario;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Akka as the plug-in of scenarios and tests. It is loaded by its name, through the loader of the Akka under test. */
 public final class ActorPlugin implements Plugin {
@@ -28,29 +31,31 @@ public final class ActorPlugin implements Plugin {
     }
 
     @Override
-    public Function<World, TargetSystem> prepare(DefinedScenario scenario) {
+    public Function<World, TargetSystem> prepareActors(DefinedScenario scenario) {
+        Config config = read(() -> ScenarioSettings.ofSharedSystem(scenario.definition(), scenario.loader()));
+        return world -> new SharedSystem(scenario, config, world);
+    }
+
+    private static Config read(Supplier<Config> settings) {
         try {
-            if (scenario.definition().hasProcesses()) {
-                return prepareProcesses(scenario);
-            }
-            Config config = ScenarioSettings.ofSharedSystem(scenario.definition(), scenario.loader());
-            return world -> new SharedSystem(scenario, config, world);
+            return settings.get();
         } catch (ConfigException e) {
             throw new IllegalArgumentException("Akka's configuration cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static Function<World, TargetSystem> prepareProcesses(DefinedScenario scenario) {
-        Definition definition = scenario.definition();
+    @Override
+    public BiFunction<World, SimulatedJvm, Deployment> prepareProcesses(Definition definition, ClassLoader loader) {
         if (definition.launcher != null
-                && scenario.loader().getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
+                && loader.getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
             throw new IllegalArgumentException("the scenario is a cluster, but the class path has no"
                     + " akka.cluster.Cluster; add the module cluster-typed, with its dependencies");
         }
-        definition.invariants.addAll(0, OneAtATime.ALL);
-        Config overrides = ScenarioSettings.ofProcesses(definition);
-        return world -> new ProcessSystem(scenario, world,
-                jvm -> new ActorDeployment(definition, overrides, world, jvm));
+        if (definition.invariants.stream().noneMatch(known -> known.id().equals(OneAtATime.ALL.get(0).id()))) {
+            definition.invariants.addAll(0, OneAtATime.ALL);
+        }
+        Config overrides = read(() -> ScenarioSettings.ofProcesses(definition));
+        return (world, jvm) -> new ActorDeployment(definition, overrides, world, jvm);
     }
 
     @Override

@@ -106,7 +106,7 @@ public final class Coordinator implements AutoCloseable {
         Execution(FairEndStrategy strategy, StepListener listener) {
             this.strategy = strategy;
             this.listener = listener;
-            world.readiness().set(ready == null);
+            world.readiness().set(ready == null && system.hasStarted());
         }
 
         /**
@@ -151,7 +151,8 @@ public final class Coordinator implements AutoCloseable {
         /** Chooses the next action; returns the outcome if there is none. */
         private Outcome chosen() {
             if (!world.readiness().reached()) {
-                world.readiness().set(!world.readiness().booting() && ready.test(world.cluster()));
+                world.readiness().set(!world.readiness().booting() && system.hasStarted()
+                        && (ready == null || ready.test(world.cluster())));
                 stepsBeforeReady = steps;
             }
             // The fair end has its own limits.

@@ -100,4 +100,9 @@ public interface TargetSystem extends AutoCloseable {
 
     @Override
     void close();
+
+    /** Returns false while commands and faults must wait, because the system's servers are still starting. */
+    default boolean hasStarted() {
+        return true;
+    }
 }

@@ -44,7 +44,7 @@ public final class LoadingCalls {
 
     /** Has the classes of a loader rewritten if the application has created that loader. */
     static void watch(ClassLoader loader) {
-        ClassLoader known = Carrier.current().process().jvm().loader();
+        ClassLoader known = Carrier.current().process().loader();
         while (known != null && known != loader) {
             known = known.getParent();
         }
@@ -68,7 +68,7 @@ public final class LoadingCalls {
         }
         String resource = name.replace('.', '/') + ".class";
         URL own = loader.findResource(resource);
-        URL woven = own == null ? null : thread.process().jvm().loader().getResource(resource);
+        URL woven = own == null ? null : thread.process().loader().getResource(resource);
         boolean same = woven != null && Arrays.equals(read(own), read(woven));
         if (!same && own != null && name.endsWith(".actor.ActorSystem")) {
             throw thread.refuse("loaded " + name + " from " + own + ", which is not on the class path under test",
@@ -87,7 +87,7 @@ public final class LoadingCalls {
 
     @Intercept.Body(value = "java.net.URLClassLoader.findClass", when = "hasWovenCopy")
     public static Class<?> wovenCopy(URLClassLoader loader, String name) throws ClassNotFoundException {
-        return SimulatedProcess.current().jvm().loader().loadClass(name);
+        return SimulatedProcess.current().loader().loadClass(name);
     }
 
     /** Returns true if code under test asks for the system class loader, itself or through a loader of the JDK. */
@@ -108,7 +108,7 @@ public final class LoadingCalls {
     /** Returns the loader of the class path under test, which a real deployment has as its system class loader. */
     @Intercept.Body(value = "java.lang.ClassLoader.getSystemClassLoader", when = "asksForClassPath")
     public static ClassLoader systemLoader() {
-        return SimulatedProcess.current().jvm().loader();
+        return SimulatedProcess.current().loader();
     }
 
     public static boolean isRewritten(Class<?> type) {

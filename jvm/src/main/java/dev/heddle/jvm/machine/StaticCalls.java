@@ -8,8 +8,6 @@ import dev.heddle.jvm.StaticState;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -36,7 +34,7 @@ public final class StaticCalls {
     @Intercept.Read("java.lang.System.props")
     public static Properties properties(Properties real) {
         SimulatedProcess process = SimulatedProcess.current();
-        return process == null ? real : process.statics().properties(real, process.jvm().loader());
+        return process == null ? real : process.statics().properties(real, process.loader());
     }
 
     @Intercept.Body("java.lang.System.setProperties")

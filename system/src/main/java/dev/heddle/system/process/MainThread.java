@@ -1,7 +1,8 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.ProcessSettings;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
@@ -9,7 +10,10 @@ import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
@@ -23,12 +27,14 @@ final class MainThread {
     private final ProcessHost host;
     private final Reception reception;
     private final Definition scenario;
+    private final ApplicationMain.WithArguments main;
     private final Node node;
     private final Port port;
     private long begunNanos;
     private boolean ended;
 
-    MainThread(ProcessHost host, Reception reception, Definition scenario) {
+    MainThread(ProcessHost host, Reception reception, Definition scenario, ApplicationMain.WithArguments main) {
+        this.main = main;
         this.host = host;
         this.reception = reception;
         this.scenario = scenario;
@@ -42,13 +48,18 @@ final class MainThread {
 
     /** Returns the receiver of commands that a launcher has chosen, or null. */
     private Object startApplication() throws Exception {
-        ProcessSpec spec = (ProcessSpec) scenario.specs().get(node.index());
-        spec.properties().forEach(System::setProperty);
-        if (scenario.launcher != null) {
+        ProcessSettings settings = scenario.process(node.index());
+        settings.properties.forEach(System::setProperty);
+        for (Map.Entry<String, String> file : settings.files.entrySet()) {
+            Path path = Path.of(file.getKey()).toAbsolutePath();
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        if (scenario.launcher != null && settings.program == null) {
             return scenario.launcher.get();
         }
         reception.open();
-        spec.main().run();
+        main.run(settings.arguments.toArray(String[]::new));
         return null;
     }
 
@@ -75,7 +86,7 @@ final class MainThread {
             if (!isStarting()) {
                 throw MainThread.<RuntimeException>unchecked(thrown);
             }
-            String output = recentOutput("");
+            String output = recentOutput(port, "");
             throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         } finally {
             ended = true;
@@ -84,7 +95,7 @@ final class MainThread {
         // Code that has waited for anything is a job that has done its work.
         if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.identicalNodes) {
             throw HookError.wrong("the application on " + node.name(), "has ended at once; start its actor system or a"
-                    + " thread that is no daemon" + recentOutput("; "));
+                    + " thread that is no daemon" + recentOutput(port, "; "));
         }
         host.hasStarted(started);
         reception.open();
@@ -107,7 +118,7 @@ final class MainThread {
     void exits(int status) {
         if (status != 0 && isScenarioAtFault()) {
             rejectIfRefused("called System.exit(" + status + ")", null);
-            throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput("; "));
+            throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput(port, "; "));
         }
     }
 
@@ -125,7 +136,7 @@ final class MainThread {
         return "the start of " + node.name();
     }
 
-    private String recentOutput(String separator) {
+    static String recentOutput(Port port, String separator) {
         List<String> lines = port.log().recent();
         return lines.isEmpty() ? "" : separator + "the application's last output: "
                 + String.join(" | ", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));

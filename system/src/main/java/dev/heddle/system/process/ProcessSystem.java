@@ -1,6 +1,6 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.internal.ProcessSettings;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
@@ -8,14 +8,16 @@ import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** A system under test in which each node is a process that runs the application's start-up code. */
 public final class ProcessSystem extends ScenarioSystem {
@@ -29,13 +31,15 @@ public final class ProcessSystem extends ScenarioSystem {
     /** The running process of each node, or null. */
     private final ProcessHost[] hosts;
     private final Reception[] receptions;
-    private final Deployment deployment;
+    private final List<Installation> installations;
+    private final Map<Installation, Deployment> deployments = new IdentityHashMap<>();
+    private final Servers servers;
 
     /** The time for which the next process of each node has to wait. */
     private final long[] pauseNanos;
 
-    /** @param plugin creates the plug-in's part of the system */
-    public ProcessSystem(DefinedScenario scenario, World world, Function<SimulatedJvm, Deployment> plugin) {
+    /** @param installations the class path of each node */
+    public ProcessSystem(DefinedScenario scenario, World world, List<Installation> installations) {
         super(scenario, world);
         if (!world.simulated() || world.udp()) {
             throw HookError.wrong("the scenario", "has processes, which need simulated time and the"
@@ -44,18 +48,25 @@ public final class ProcessSystem extends ScenarioSystem {
         hosts = new ProcessHost[world.size()];
         receptions = new Reception[world.size()];
         pauseNanos = new long[world.size()];
-        deployment = plugin.apply(jvm);
+        servers = new Servers(definition, world, jvm.tcp());
+        this.installations = installations;
+        installations.forEach(one -> deployments.computeIfAbsent(one, unknown -> one.plugin().apply(world, jvm)));
     }
 
     @Override
     protected void startNode(Node node) {
         long seed = world.port().random().nextLong();
         SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
-        process.runsAlone(((ProcessSpec) definition.specs().get(node.index())).environment());
-        ProcessHost host = new ProcessHost(process, world, deployment);
+        ProcessSettings settings = definition.process(node.index());
+        Installation installation = installations.get(node.index());
+        process.loadsFrom(installation.loader());
+        process.runsAlone(settings.environment);
+        settings.hosts.forEach(name -> jvm.tcp().name(node, name));
+        ProcessHost host = new ProcessHost(process, world, deployments.get(installation));
         hosts[node.index()] = host;
         receptions[node.index()] = new Reception(host, definition);
-        MainThread main = new MainThread(host, receptions[node.index()], definition);
+        MainThread main = new MainThread(host, receptions[node.index()], definition,
+                Objects.requireNonNullElse(settings.main, installation.main()));
         node.handle((NodeProcess) host::shutDown);
         process.onExit((status, orderly) -> {
             main.exits(status);
@@ -68,7 +79,8 @@ public final class ProcessSystem extends ScenarioSystem {
         });
         jvm.becomesConcurrent();
         long micros = world.size() == 1 ? 0 : Math.floorMod(seed, MAX_START_MICROS);
-        host.later("main", pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros), main::start);
+        host.later("main", pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros),
+                () -> servers.whenReadyFor(host, main::start));
     }
 
     @Override
@@ -103,6 +115,11 @@ public final class ProcessSystem extends ScenarioSystem {
     }
 
     @Override
+    public boolean hasStarted() {
+        return servers.areReady();
+    }
+
+    @Override
     public boolean terminated(Node node) {
         return hosts[node.index()].hasEnded();
     }
@@ -111,7 +128,8 @@ public final class ProcessSystem extends ScenarioSystem {
     public void reset() {
         Arrays.fill(pauseNanos, 0);
         services.reset();
-        deployment.reset();
+        servers.reset();
+        deployments.values().forEach(Deployment::reset);
         close();
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.ProcessSettings;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Response;
@@ -30,6 +31,7 @@ final class Reception {
     private final ProcessHost host;
     private final SimulatedProcess process;
     private final Definition scenario;
+    private final ProcessSettings.Companion companion;
     private final Port port;
     private final List<ArrivedCommand> waiting = new ArrayList<>();
     private boolean open;
@@ -38,6 +40,7 @@ final class Reception {
         this.host = host;
         this.scenario = scenario;
         process = host.process();
+        companion = scenario.process(process.node().index()).companion;
         port = process.jvm().port();
     }
 
@@ -58,6 +61,10 @@ final class Reception {
     }
 
     private void send(ArrivedCommand command, boolean arriving) {
+        if (companion != null) {
+            execute(command);
+            return;
+        }
         HttpCommand request = command.path().isEmpty()
                 ? HttpCommand.of(command.contents().apply(scenario.clientCommands().nobody()))
                 : null;
@@ -65,6 +72,15 @@ final class Reception {
             request(command, request);
         } else if (!host.resident.deliver(command, arriving)) {
             retry(command, "an actor " + (command.path().isEmpty() ? "system" : "at /" + command.path()));
+        }
+    }
+
+    private void execute(ArrivedCommand command) {
+        if (companion.isReady()) {
+            companion.execute(command.contents().apply(scenario.clientCommands().nobody()),
+                    answer -> answer(command.arrived(), answer));
+        } else {
+            retry(command, "a running server");
         }
     }
 
@@ -85,12 +101,13 @@ final class Reception {
         }
     }
 
-    private void answer(Message command, HttpAnswer answer) {
+    private void answer(Message command, Object answer) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
             port.respond(new Response(from, command.from(), command.operation(),
                     ScenarioSystem.responseText(scenario.commands(), answer),
-                    answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR));
+                    answer instanceof Throwable
+                            || answer instanceof HttpAnswer http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR));
         }
     }
 

@@ -1,0 +1,81 @@
+package dev.heddle.system;
+
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.Program;
+import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.loading.LoadingException;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.system.process.Installation;
+import dev.heddle.system.scenario.DefinedScenario;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Prepares the class paths of a scenario's processes. */
+final class Installations {
+    private final DefinedScenario scenario;
+    private final Installation own;
+    private final Map<List<Object>, Installation> programs = new HashMap<>();
+
+    /** @param plugin the plug-in of the scenario's class path */
+    Installations(DefinedScenario scenario, Plugin plugin) {
+        this.scenario = scenario;
+        own = new Installation(
+                scenario.loader(), plugin.prepareProcesses(scenario.definition(), scenario.loader()), null);
+    }
+
+    /**
+     * Returns the installation of each node.
+     *
+     * @throws IllegalArgumentException if a program cannot be loaded
+     */
+    List<Installation> ofNodes() {
+        return scenario.definition().specs().stream().map(node -> of(node, ProcessSettings.of(node).program)).toList();
+    }
+
+    private Installation of(NodeSpec<?> node, Program program) {
+        boolean server = ProcessSettings.isServer(node);
+        try {
+            return program == null
+                    ? own
+                    : programs.computeIfAbsent(List.of(program, server), unknown -> install(program, server));
+        } catch (LoadingException e) {
+            throw new IllegalArgumentException("the program of " + node.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Installation install(Program program, boolean server) {
+        TargetClassPath classes = SimulatedJvm.outside(
+                () -> TargetClassPath.ofProgram(scenario.loader(), program.classPath(), program.mainClass(), server));
+        Method main = SimulatedJvm.outside(() -> mainMethod(classes, program.mainClass()));
+        return new Installation(classes.loader(),
+                Plugin.of(classes).prepareProcesses(scenario.definition(), classes.loader()),
+                arguments -> call(main, arguments));
+    }
+
+    private static Method mainMethod(TargetClassPath classes, String name) {
+        try {
+            Method main = classes.load(name).getMethod("main", String[].class);
+            main.setAccessible(true);
+            return main;
+        } catch (NoSuchMethodException e) {
+            throw new LoadingException(name + " has no public method main(String[]); name another class", e);
+        } catch (NoClassDefFoundError e) {
+            throw new LoadingException(classes.missing(name, e), e);
+        }
+    }
+
+    private static void call(Method main, String[] arguments) throws Exception {
+        try {
+            main.invoke(null, (Object) arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+}

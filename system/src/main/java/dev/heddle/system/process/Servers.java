@@ -1,0 +1,59 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.net.TcpNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The servers of a system. As in a real deployment, they run before the application starts for the first time. */
+final class Servers {
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private final Definition scenario;
+    private final World world;
+    private final TcpNetwork tcp;
+    /** The servers that have not been ready in this execution. */
+    private final List<Node> starting = new ArrayList<>();
+
+    Servers(Definition scenario, World world, TcpNetwork tcp) {
+        this.scenario = scenario;
+        this.world = world;
+        this.tcp = tcp;
+        world.nodes().stream().filter(node -> scenario.process(node.index()).server).forEach(Node::markAsServer);
+        reset();
+    }
+
+    void reset() {
+        starting.clear();
+        world.nodes().stream().filter(Node::isServer).forEach(starting::add);
+    }
+
+    /** Returns true once each server has been ready. */
+    boolean areReady() {
+        starting.removeIf(this::isReady);
+        return starting.isEmpty();
+    }
+
+    private boolean isReady(Node server) {
+        ProcessSettings.Companion companion = scenario.process(server.index()).companion;
+        return server.up() && (companion == null ? !tcp.portsOf(server).isEmpty() : companion.isReady());
+    }
+
+    /** Starts a server at once, and any other process when all servers are ready. */
+    void whenReadyFor(ProcessHost host, Runnable start) {
+        if (host.process().node().isServer() || areReady()) {
+            start.run();
+        } else if (world.faultFree() && world.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS) {
+            throw HookError.wrong("the server " + starting.get(0), "accepts no clients after two minutes; check its"
+                    + " arguments and files" + MainThread.recentOutput(world.port(), "; "));
+        } else {
+            host.later("main", POLL_NANOS, () -> whenReadyFor(host, start));
+        }
+    }
+}
