@@ -33,6 +33,7 @@
     <module>aspects/akka</module>
     <module>aspects/pekko</module>
     <module>checks/story-files</module>
+    <module>kafka</module>
     <module>raft-target</module>
     <module>examples/protocols</module>
     <module>tools/cli</module>
@@ -236,6 +237,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-akka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,6 +18,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
     private final boolean remembers;
     private final AnswerHistory history;
     private final Subjects subjects;
+    private boolean tested;
 
     /** @param remembers true to evaluate the property after each step, too, so that it can remember earlier states */
     public FinalStateMonitor(String id, Definition scenario, Predicate<States> property, boolean remembers) {
@@ -55,8 +56,11 @@ public final class FinalStateMonitor implements FairEndMonitor {
     public Violation unmet(Cluster cluster) {
         ReadStates states = states(cluster);
         try {
-            return property.test(states) ? null : states.violation(id);
+            boolean holds = property.test(states);
+            tested |= states.tested;
+            return holds ? null : states.violation(id);
         } catch (ReadStates.NodeDownException down) {
+            tested = true;
             return Violation.of(id, List.of(down.node()), "the actor of " + down.node() + " has stopped");
         }
     }
@@ -66,6 +70,11 @@ public final class FinalStateMonitor implements FairEndMonitor {
         ReadStates states = states(cluster);
         states.violates(property);
         return states.readings(false);
+    }
+
+    @Override
+    public boolean judged() {
+        return tested;
     }
 
     private ReadStates states(Cluster cluster) {

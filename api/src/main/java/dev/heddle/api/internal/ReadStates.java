@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,6 +35,10 @@ public final class ReadStates implements States {
     private Object memory;
     private boolean betweenHandlers;
     private Subjects subjects;
+    /** The property's own text for its violation, or null. */
+    private String detail;
+    /** False if the property has said that it had nothing to check. */
+    boolean tested = true;
 
     /** @param nodes the names of the cluster's nodes, by index */
     ReadStates(Cluster cluster, List<String> nodes, AnswerHistory history) {
@@ -160,6 +165,18 @@ public final class ReadStates implements States {
         return value;
     }
 
+    /**
+     * Records the result of a ready-made property, and returns true if that property holds.
+     *
+     * @param hasSubject false if there was nothing to check
+     * @param wrong the text of a violation, which replaces the values that were read
+     */
+    public boolean verdict(boolean hasSubject, Optional<String> wrong) {
+        tested = hasSubject;
+        detail = wrong.orElse(null);
+        return wrong.isEmpty();
+    }
+
     private ActorView actorView(NodeSpec<?> node) {
         if (view(node) instanceof ActorView actor) {
             return actor;
@@ -196,7 +213,9 @@ public final class ReadStates implements States {
     /** Returns the violation of a property, with the values that were read. */
     Violation violation(String id) {
         List<String> names = read.keySet().stream().map(name -> name.split("\\.")[0]).filter(nodes::contains).toList();
-        if (memory != null) {
+        if (detail != null) {
+            return Violation.of(id, names, detail);
+        } else if (memory != null) {
             read.put("memory", memory);
         }
         String values = read.entrySet().stream().map(this::describe).collect(Collectors.joining("; "));

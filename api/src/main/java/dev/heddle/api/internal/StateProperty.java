@@ -42,7 +42,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
                     new ReadStates(cluster, scenario.nodes(), history).noting(subjects).onlyBetweenHandlers();
             try {
                 boolean healthy = holds.test(states);
-                judged = true;
+                judged |= states.tested;
                 return healthy ? null : states.violation(id);
             } catch (ReadStates.NodeDownException | LockedStateException unread) {
                 return null;

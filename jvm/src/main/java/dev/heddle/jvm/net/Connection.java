@@ -36,6 +36,8 @@ public final class Connection {
     /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
     Supplier<Retransmission.Plan> keepAlive = () -> null;
 
+    /** The observer of this end, or null. */
+    Wiretap tap;
     final Port port;
     private final Node node;
     private final Deque<ByteBuffer> received = new ArrayDeque<>();
@@ -239,6 +241,9 @@ public final class Connection {
     /** Writes bytes even if the other end has no room for them. Does nothing if the connection has ended. */
     public void writeAll(byte[] data) {
         if (data.length > 0 && established && !isOver() && !outputShutDown) {
+            if (tap != null) {
+                tap.sent(data);
+            }
             peer.unread += data.length;
             send(Segment.Kind.DATA, data, () -> peer.receive(data));
         }
@@ -250,6 +255,9 @@ public final class Connection {
             port.log().notes().add(Note.Kind.EVENT, "discards bytes for a connection that it has closed", "");
             abort();
         } else if (!reset && data.length > 0) {
+            if (tap != null) {
+                tap.received(data);
+            }
             change(() -> received.add(ByteBuffer.wrap(data)));
         }
     }

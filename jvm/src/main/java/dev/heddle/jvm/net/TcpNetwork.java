@@ -43,6 +43,7 @@ public final class TcpNetwork {
     /** The ports that have been bound in this execution, even if they are free again. */
     private final Set<Integer> usedPorts = new HashSet<>();
     private final List<Connection> connections = new ArrayList<>();
+    private final Map<Integer, Supplier<Wiretap>> taps = new HashMap<>();
     private int freePorts;
 
     public TcpNetwork(Port port, List<Node> nodes) {
@@ -56,6 +57,7 @@ public final class TcpNetwork {
         listeners.clear();
         usedPorts.clear();
         connections.clear();
+        taps.clear();
         freePorts = 0;
     }
 
@@ -187,8 +189,14 @@ public final class TcpNetwork {
         Node node = nodeAt(to.getAddress()).orElse(known == null ? null : known.node());
         InetSocketAddress local = new InetSocketAddress(loopback ? InetAddress.getLoopbackAddress() : addressOf(from),
                 bound == null ? freePort() : bound.getPort());
-        return open(new Connection(port, from, node, new Connection.Addresses(local, to)),
-                () -> node == null ? known : listenerOf(node, to));
+        Connection connection = new Connection(port, from, node, new Connection.Addresses(local, to));
+        connection.tap = node != null && !from.isServer() && taps.containsKey(node.index()) ? taps.get(node.index()).get() : null;
+        return open(connection, () -> node == null ? known : listenerOf(node, to));
+    }
+
+    /** Observes each later connection of the application to a server, until the end of the execution. */
+    public void tap(Node server, Supplier<Wiretap> newTap) {
+        taps.put(server.index(), newTap);
     }
 
     /** Connects a client outside of the nodes to a port of a node, and returns the client's end. */

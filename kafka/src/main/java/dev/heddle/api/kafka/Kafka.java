@@ -1,0 +1,269 @@
+package dev.heddle.api.kafka;
+
+import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.Program;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Service;
+import dev.heddle.api.ServiceContext;
+import dev.heddle.api.States;
+import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.api.internal.ReadStates;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.loading.TargetClassPath;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Real Kafka brokers in KRaft mode, as {@linkplain Scenario#server servers} of a scenario of processes.
+ *
+ * <pre>{@code
+ * var kafka = Kafka.at("kafka:9092").topic("orders", 2);
+ * var billing = kafka.processing("orders", s -> s.of(ledger).billed());
+ * return Scenario.processes(2, () -> Billing.main(new String[0]))
+ *         .uses(kafka)
+ *         .clientsSend(kafka.servers(), rng -> new Produce("orders", "ann", "order-" + rng.number()))
+ *         .check(billing.atLeastOnce(Duration.ofMinutes(2)), billing.atMostOnce());
+ * }</pre>
+ *
+ * <p>The methods that set something return this object, and must be called before {@code uses}. The methods that read
+ * something are for properties, and take no virtual time.
+ */
+public final class Kafka implements Service<Map<String, List<String>>> {
+    /** The release of the brokers. It serves clients from version 2.1 on. */
+    public static final String VERSION = "4.1.1";
+
+    private static final String MAIN = "kafka.Kafka";
+    private static final Pattern ADDRESS = Pattern.compile("([A-Za-z][\\w.-]*|127\\.0\\.0\\.1):([0-9]{1,5})");
+
+    private final List<InetSocketAddress> configured;
+    private final Map<String, Integer> topics = new TreeMap<>();
+    private final Map<String, String> overrides = new TreeMap<>();
+    private int count;
+    private Supplier<Program> release = () -> Program.fromMaven(MAIN, "org.apache.kafka:kafka_2.13:" + VERSION);
+    private Program program;
+    private List<ProcessSpec> servers;
+    private KafkaBrokers brokers;
+
+    private Kafka(List<InetSocketAddress> configured) {
+        this.configured = configured;
+        count = configured.size();
+    }
+
+    /**
+     * Returns a cluster with a broker for each address. Its nodes are {@code kafka}, or {@code kafka1} and so on.
+     *
+     * @param bootstrapServers the application's setting, such as {@code localhost:9092} or {@code a:9092,b:9092,c:9092}
+     * @throws IllegalArgumentException if an address is not a host name with a port
+     */
+    public static Kafka at(String bootstrapServers) {
+        return new Kafka(Stream.of(bootstrapServers.split(",")).map(Kafka::address).toList());
+    }
+
+    private static InetSocketAddress address(String text) {
+        Matcher parts = ADDRESS.matcher(text.strip());
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "invalid address of a broker: '" + text + "'; write a host name and a port, as in kafka:9092");
+        }
+        return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
+    }
+
+    /**
+     * Sets the number of brokers. Topics get up to three replicas, of which a majority must be in sync.
+     *
+     * @throws IllegalArgumentException if it is less than the number of addresses
+     */
+    public Kafka brokers(int number) {
+        requireAtLeast(configured.size(), number, "brokers");
+        return set(() -> count = number);
+    }
+
+    /**
+     * Creates a topic before the application starts. Other topics are created on first use, with one partition.
+     *
+     * @throws IllegalArgumentException if the number of partitions is not positive
+     */
+    public Kafka topic(String name, int partitions) {
+        requireAtLeast(1, partitions, "partitions");
+        return set(() -> topics.put(name, partitions));
+    }
+
+    /** Sets an entry of each broker's {@code server.properties}, such as {@code min.insync.replicas}. */
+    public Kafka setting(String key, String value) {
+        return set(() -> overrides.put(key, value));
+    }
+
+    /**
+     * Takes the brokers from jars, so that Maven is not needed.
+     *
+     * @param classPath the jars of Kafka {@value #VERSION}, such as {@code kafka/libs/*}
+     */
+    public Kafka inJars(String classPath) {
+        return set(() -> release = () -> Program.inJars(MAIN, classPath));
+    }
+
+    private static void requireAtLeast(int least, int number, String things) {
+        if (number < least) {
+            throw new IllegalArgumentException(
+                    "the number of " + things + " must be at least " + least + ", was " + number);
+        }
+    }
+
+    private Kafka set(Runnable change) {
+        if (servers != null) {
+            throw new IllegalArgumentException("Kafka is changed after its use; complete it before uses(…)");
+        }
+        change.run();
+        return this;
+    }
+
+    /** Returns the brokers, to which clients can send a {@link Produce}. */
+    @Override
+    public List<ProcessSpec> servers() {
+        if (servers == null) {
+            Path own = Path.of(URI.create(Kafka.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+            program = new Program(MAIN, Stream.concat(release.get().classPath().stream(), Stream.of(own)).toList());
+            servers = IntStream.range(0, count).mapToObj(this::server).toList();
+        }
+        return servers;
+    }
+
+    private ProcessSpec server(int index) {
+        ProcessSpec server = Scenario.server(advertised(index).getHostString(), program);
+        ProcessSettings settings = ProcessSettings.of(server);
+        configured.stream().skip(index).limit(1).map(InetSocketAddress::getHostString)
+                .filter(host -> !host.matches("localhost|127.*")).forEach(settings.hosts::add);
+        settings.main = arguments -> brokers.run(index);
+        settings.companion = new ProcessSettings.Companion() {
+            @Override
+            public boolean isReady() {
+                return brokers.isReady(index);
+            }
+
+            @Override
+            public void execute(Object command, Consumer<Object> answer) {
+                if (!(command instanceof Produce produce)) {
+                    throw HookError.wrong("the command " + command, "is sent to Kafka, which takes only Produce");
+                }
+                brokers.produce(index, produce, answer);
+            }
+        };
+        return server;
+    }
+
+    private InetSocketAddress advertised(int index) {
+        return InetSocketAddress.createUnresolved(
+                count == 1 ? "kafka" : "kafka" + (index + 1), configured.get(index % configured.size()).getPort());
+    }
+
+    @Override
+    public void start(ServiceContext context) {
+        ClassLoader scenario = SimulatedProcess.current().jvm().loader();
+        Class<?> type = SimulatedJvm.outside(() -> TargetClassPath.ofProgram(scenario, program.classPath(), MAIN, true)
+                .load("dev.heddle.kafka.BrokerCluster"));
+        var layout = new KafkaBrokers.Layout(
+                IntStream.range(0, count).mapToObj(this::advertised).toList(), topics, overrides);
+        try {
+            brokers = (KafkaBrokers) type.getConstructor(KafkaBrokers.Layout.class).newInstance(layout);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw HookError.threw("the start of Kafka", e, "use the jars of Kafka " + VERSION);
+        }
+    }
+
+    private KafkaBrokers running() {
+        if (brokers == null) {
+            throw HookError.wrong("Kafka", "is read outside of a property, or is not a part of the scenario; add it"
+                    + " with Scenario.uses");
+        }
+        return brokers;
+    }
+
+    /** Returns the values of the {@link #records} of each topic. */
+    @Override
+    public Map<String, List<String>> state() {
+        Map<String, List<String>> values = new TreeMap<>();
+        running().topics().forEach(topic -> values.put(topic, values(topic)));
+        return values;
+    }
+
+    /**
+     * Returns the records of a topic, ordered by partition and offset. A record counts once it is replicated and its
+     * transaction is committed. While a partition has no leader, it keeps the records that were last read.
+     */
+    public List<KafkaRecord> records(String topic) {
+        return running().records(topic);
+    }
+
+    /** Returns the values of the {@link #records} of a topic. */
+    public List<String> values(String topic) {
+        return records(topic).stream().map(KafkaRecord::value).toList();
+    }
+
+    /**
+     * Returns the records of a topic that a broker has acknowledged to a producer, the oldest first. Those of a
+     * transaction count once its commit is acknowledged.
+     */
+    public List<KafkaRecord> acknowledged(String topic) {
+        return running().acknowledged(topic);
+    }
+
+    /** Returns the offsets at which a consumer group would resume, by partition. Omits partitions without a commit. */
+    public Map<Integer, Long> committedOffsets(String group, String topic) {
+        return running().committedOffsets(group, topic);
+    }
+
+    /**
+     * Returns the ready-made properties of the consumers of a topic.
+     *
+     * @param processed returns the values that the application has processed, in that order and with repetitions. It
+     *     must read something that survives crashes: a stand-in, a database, or another topic.
+     */
+    public Processing processing(String topic, Function<States, ? extends Collection<?>> processed) {
+        return new Processing(this, topic, processed, KafkaRecord::value);
+    }
+
+    /**
+     * Returns {@code TOPIC-records-survive}: after all faults have ended, the topic has each acknowledged record.
+     *
+     * @param within the virtual time that the brokers need to recover
+     */
+    public Property acknowledgedRecordsSurvive(String topic, Duration within) {
+        return RecordCheck.eventually(topic + "-records-survive", within, () -> !acknowledged(topic).isEmpty(), states -> {
+            List<String> leaders = running().leaders(topic);
+            for (int partition = 0; partition < leaders.size(); partition++) {
+                ((ReadStates) states).read("the leader of " + topic + "-" + partition, leaders.get(partition));
+            }
+            if (leaders.contains("none")) {
+                return Optional.of(topic + "-" + leaders.indexOf("none") + " has no leader");
+            }
+            Set<KafkaRecord> stored = new HashSet<>(records(topic));
+            return acknowledged(topic).stream().filter(record -> !stored.contains(record)).findFirst()
+                    .map(lost -> lost + " was acknowledged, but the leader " + leaders.get(lost.partition())
+                            + " does not have it");
+        });
+    }
+
+    @Override
+    public String toString() {
+        return "topics";
+    }
+}

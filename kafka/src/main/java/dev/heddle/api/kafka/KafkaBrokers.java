@@ -1,0 +1,46 @@
+package dev.heddle.api.kafka;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+
+/**
+ * The brokers of one execution. This interface is internal: it connects {@link Kafka} with the code on the brokers'
+ * class path.
+ */
+public interface KafkaBrokers {
+    /**
+     * The settings of all brokers.
+     *
+     * @param addresses the unresolved address of each broker, whose host is the name of its node
+     * @param topics the number of partitions, by topic
+     * @param overrides entries of {@code server.properties}
+     */
+    record Layout(List<InetSocketAddress> addresses, Map<String, Integer> topics, Map<String, String> overrides) {}
+
+    /** Runs the broker with an index in the calling process, until that broker has shut down. */
+    void run(int broker) throws Exception;
+
+    /** Returns true if a broker runs, and the topics have been created. */
+    boolean isReady(int broker);
+
+    /** Produces a record from a broker's process, and passes on the stored record or an exception. */
+    void produce(int broker, Produce command, Consumer<Object> answer);
+
+    /** Returns the names of the application's topics. */
+    SortedSet<String> topics();
+
+    /** Returns the name of the leader of each partition of a topic, or {@code none}. */
+    List<String> leaders(String topic);
+
+    /** Implements {@link Kafka#records}. */
+    List<KafkaRecord> records(String topic);
+
+    /** Implements {@link Kafka#acknowledged}. */
+    List<KafkaRecord> acknowledged(String topic);
+
+    /** Implements {@link Kafka#committedOffsets}. */
+    Map<Integer, Long> committedOffsets(String group, String topic);
+}

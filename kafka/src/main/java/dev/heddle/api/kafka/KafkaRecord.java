@@ -1,0 +1,41 @@
+package dev.heddle.api.kafka;
+
+import dev.heddle.harness.schedule.Excerpt;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are no printable text appear as
+ * {@code 0x} and their hexadecimal digits.
+ */
+public record KafkaRecord(String topic, int partition, long offset, String key, String value) {
+    private static final String BINARY = "0x";
+
+    /** Returns the text of a key or value, or null for null. */
+    public static String text(byte[] bytes) {
+        if (bytes == null) {
+            return null;
+        }
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        boolean printable = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
+                && text.chars().noneMatch(one -> Character.isISOControl(one) && !Character.isWhitespace(one));
+        return printable && !text.startsWith(BINARY) ? text : BINARY + HexFormat.of().formatHex(bytes);
+    }
+
+    /** Returns the bytes of a key or value, for the application's deserializer; null for null. */
+    public static byte[] bytes(String text) {
+        if (text == null) {
+            return null;
+        }
+        return text.startsWith(BINARY)
+                ? HexFormat.of().parseHex(text.substring(BINARY.length()))
+                : text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the value and the place, as in {@code "paid" (orders-0, offset 7)}. */
+    @Override
+    public String toString() {
+        return '"' + Excerpt.ofValue(String.valueOf(value)) + "\" (" + topic + "-" + partition + ", offset " + offset + ")";
+    }
+}

@@ -1,0 +1,106 @@
+package dev.heddle.api.kafka;
+
+import dev.heddle.api.Property;
+import dev.heddle.api.States;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The ready-made properties of the consumers of a topic. Created by {@link Kafka#processing}. */
+public final class Processing {
+    private final Kafka kafka;
+    private final String topic;
+    private final Function<States, ? extends Collection<?>> processed;
+    private final Function<KafkaRecord, ?> identity;
+
+    Processing(Kafka kafka, String topic, Function<States, ? extends Collection<?>> processed,
+            Function<KafkaRecord, ?> identity) {
+        this.kafka = kafka;
+        this.topic = topic;
+        this.processed = processed;
+        this.identity = identity;
+    }
+
+    /** Returns a copy that compares the processed things with another part of each record than its whole value. */
+    public Processing identifiedBy(Function<KafkaRecord, ?> id) {
+        return new Processing(kafka, topic, processed, id);
+    }
+
+    /**
+     * Returns {@code TOPIC-all-processed}: after all faults have ended, each acknowledged record has been processed.
+     *
+     * @param within the virtual time for that. A group notices a crash only after its {@code session.timeout.ms}, 45
+     *     seconds by default, so allow two minutes or more.
+     */
+    public Property atLeastOnce(Duration within) {
+        return RecordCheck.eventually(topic + "-all-processed", within, () -> !kafka.acknowledged(topic).isEmpty(),
+                states -> {
+                    Set<?> done = new HashSet<>(processed.apply(states));
+                    return kafka.acknowledged(topic).stream().filter(record -> !done.contains(identity.apply(record)))
+                            .findFirst().map(record -> record + " was acknowledged, but never processed");
+                });
+    }
+
+    /** Returns {@code TOPIC-processed-once}: nothing is processed more often than the topic has it. */
+    public Property atMostOnce() {
+        return RecordCheck.always(topic + "-processed-once", processed, this::matchesRecord, done -> {
+            Map<Object, List<KafkaRecord>> records = recordsByIdentity();
+            Map<Object, Integer> counts = new HashMap<>();
+            for (Object one : done) {
+                List<KafkaRecord> equal = records.getOrDefault(one, List.of());
+                int count = counts.merge(one, 1, Integer::sum);
+                if (count > Math.max(1, equal.size())) {
+                    return Optional.of((equal.isEmpty() ? one : equal.get(0)) + " was processed "
+                            + (count == 2 ? "twice" : count + " times"));
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    /**
+     * Returns {@code TOPIC-key-order}: records with the same key are first processed in the order of their offsets.
+     * Ignores repetitions, records without a key, and values that occur with several keys or in several partitions.
+     */
+    public Property inKeyOrder() {
+        return RecordCheck.always(topic + "-key-order", processed, this::matchesRecord, done -> {
+            Map<Object, List<KafkaRecord>> records = recordsByIdentity();
+            Map<List<?>, KafkaRecord> latest = new HashMap<>();
+            for (Object one : new LinkedHashSet<>(done)) {
+                List<KafkaRecord> equal = records.getOrDefault(one, List.of());
+                if (equal.stream().map(Processing::sequence).distinct().count() == 1 && equal.get(0).key() != null) {
+                    KafkaRecord before = latest.put(sequence(equal.get(0)), equal.get(0));
+                    if (before != null && before.offset() > equal.get(0).offset()) {
+                        return Optional.of(before + " was processed before " + equal.get(0) + "; both have the key "
+                                + before.key());
+                    }
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private static List<?> sequence(KafkaRecord record) {
+        return Arrays.asList(record.partition(), record.key());
+    }
+
+    private boolean matchesRecord(List<?> done) {
+        return done.stream().anyMatch(recordsByIdentity()::containsKey);
+    }
+
+    private Map<Object, List<KafkaRecord>> recordsByIdentity() {
+        Map<Object, List<KafkaRecord>> records = new HashMap<>();
+        kafka.records(topic).forEach(
+                record -> records.computeIfAbsent(identity.apply(record), any -> new ArrayList<>()).add(record));
+        return records;
+    }
+}

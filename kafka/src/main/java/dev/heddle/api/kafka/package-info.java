@@ -1,0 +1,2 @@
+/** Real Kafka brokers in a scenario. This package needs none of Kafka's classes. */
+package dev.heddle.api.kafka;

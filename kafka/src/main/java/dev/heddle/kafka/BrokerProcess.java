@@ -1,0 +1,164 @@
+package dev.heddle.kafka;
+
+import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.api.kafka.KafkaBrokers;
+import dev.heddle.api.kafka.KafkaRecord;
+import dev.heddle.api.kafka.Produce;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.jvm.SimulatedProcess;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kafka.cluster.Partition;
+import kafka.server.BrokerServer;
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.metadata.MetadataCache;
+import org.apache.kafka.metadata.storage.Formatter;
+import scala.Option;
+
+/** One process of a broker, which is also a controller. */
+final class BrokerProcess {
+    private static final String FOLDER = "/var/lib/kafka";
+    private static final String CLUSTER_ID = "HeddleKafkaClusterId0A";
+    private static final int CONTROLLER_PORT = 19_093;
+    private static final int MAX_REPLICAS = 3;
+
+    /** The settings that make a broker cheap to start and to run. They do not change what it promises to clients. */
+    private static final String SMALL = """
+            num.network.threads=1
+            num.io.threads=2
+            num.recovery.threads.per.data.dir=1
+            background.threads=1
+            group.coordinator.threads=1
+            offsets.topic.num.partitions=1
+            offsets.load.buffer.size=65536
+            transaction.state.log.num.partitions=1
+            transaction.state.log.load.buffer.size=65536
+            log.index.size.max.bytes=65536
+            log.cleaner.enable=false
+            log.retention.ms=-1
+            metadata.max.idle.interval.ms=0
+            metric.reporters=
+            """;
+
+    private final SimulatedProcess process = SimulatedProcess.current();
+    private final KafkaBrokers.Layout layout;
+    private final String address;
+    private final KafkaRaftServer server;
+    private final BrokerServer broker;
+    private KafkaProducer<String, String> producer;
+
+    /** Starts the broker with an index in the calling process, and waits until it serves clients. */
+    BrokerProcess(KafkaBrokers.Layout layout, int index) throws Exception {
+        this.layout = layout;
+        address = name() + ":" + layout.addresses().get(index).getPort();
+        // Kafka does not start in the Turkish locale, which the audit uses.
+        Locale.setDefault(Locale.US);
+        KafkaConfig config = KafkaConfig.fromProps(settings(index), false);
+        new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(config.nodeId())
+                .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(FOLDER)
+                .setMetadataLogDirectory(FOLDER).setIgnoreFormatted(true).run();
+        server = new KafkaRaftServer(config, Time.SYSTEM);
+        broker = (BrokerServer) ((Option<?>) Internals.read(server, "broker")).get();
+        Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "kafka-shutdown"));
+        server.startup();
+    }
+
+    private Properties settings(int index) throws IOException {
+        List<InetSocketAddress> all = layout.addresses();
+        String voters = IntStream.range(0, all.size())
+                .mapToObj(i -> (i + 1) + "@" + all.get(i).getHostString() + ":" + CONTROLLER_PORT)
+                .collect(Collectors.joining(","));
+        int replicas = Math.min(all.size(), MAX_REPLICAS);
+        Properties settings = new Properties();
+        settings.load(new StringReader(SMALL + """
+                process.roles=broker,controller
+                node.id=%s
+                log.dirs=%s
+                controller.quorum.voters=%s
+                controller.listener.names=CONTROLLER
+                listeners=PLAINTEXT://:%s,CONTROLLER://%s:%s
+                advertised.listeners=PLAINTEXT://%s
+                default.replication.factor=%s
+                offsets.topic.replication.factor=%<s
+                transaction.state.log.replication.factor=%<s
+                min.insync.replicas=%s
+                transaction.state.log.min.isr=%<s
+                """.formatted(index + 1, FOLDER, voters, all.get(index).getPort(), name(), CONTROLLER_PORT, address,
+                replicas, replicas / 2 + 1)));
+        settings.putAll(layout.overrides());
+        return settings;
+    }
+
+    void createTopics() throws InterruptedException {
+        try (Admin admin = Admin.create(clientSettings())) {
+            admin.createTopics(layout.topics().entrySet().stream()
+                    .map(topic -> new NewTopic(topic.getKey(), Optional.of(topic.getValue()), Optional.empty()))
+                    .toList()).all().get();
+        } catch (ExecutionException e) {
+            throw HookError.wrong("Kafka", "cannot create its topics: " + e.getCause().getMessage());
+        }
+    }
+
+    private Map<String, Object> clientSettings() {
+        return Map.of("bootstrap.servers", address, "metric.reporters", "", "enable.metrics.push", "false");
+    }
+
+    /** Sends a record, and passes on the stored record or an exception. */
+    void produce(Produce command, Consumer<Object> answer) {
+        if (producer == null) {
+            producer = new KafkaProducer<>(clientSettings(), new StringSerializer(), new StringSerializer());
+        }
+        producer.send(new ProducerRecord<>(command.topic(), command.key(), command.value()),
+                (stored, failure) -> answer.accept(failure != null ? failure : new KafkaRecord(
+                        stored.topic(), stored.partition(), stored.offset(), text(command.key()), text(command.value()))));
+    }
+
+    private static String text(String sent) {
+        return sent == null ? null : KafkaRecord.text(sent.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void awaitShutdown() {
+        server.awaitShutdown();
+    }
+
+    String name() {
+        return process.node().name();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    MetadataCache metadata() {
+        return broker.metadataCache();
+    }
+
+    /** Returns a partition if this broker believes that it is the leader, and otherwise null. Takes no lock. */
+    Partition led(TopicPartition name) {
+        Option<Partition> partition = broker.replicaManager().onlinePartition(name);
+        return partition.isDefined() && partition.get().isLeader() && partition.get().log().isDefined()
+                ? partition.get()
+                : null;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.heddle.kafka;
+
+import dev.heddle.api.kafka.KafkaRecord;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.net.Wiretap;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.record.RecordBatch;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+
+/** Follows a connection from the application to a broker, to learn of acknowledgements and to take notes for stories. */
+final class Conversation implements Wiretap {
+    private final SimulatedJvm jvm;
+    private final StepNotes notes;
+    private final AcknowledgedRecords acknowledged;
+    private final ProtocolWords words;
+    private final FrameReader requests = new FrameReader(this::request);
+    private final FrameReader responses = new FrameReader(this::response);
+    private final Map<Integer, Asked> byCorrelationId = new HashMap<>();
+
+    private record Asked(RequestHeader header, ApiMessage request) {}
+
+    /** Splits a stream into frames, each of which follows its length. */
+    private static final class FrameReader {
+        private final Consumer<ByteBuffer> frames;
+        private ByteBuffer rest = ByteBuffer.allocate(0);
+
+        FrameReader(Consumer<ByteBuffer> frames) {
+            this.frames = frames;
+        }
+
+        void add(byte[] bytes) {
+            rest = ByteBuffer.allocate(rest.remaining() + bytes.length).put(rest).put(bytes).flip();
+            while (rest.remaining() >= Integer.BYTES
+                    && Integer.toUnsignedLong(rest.getInt(rest.position())) <= rest.remaining() - Integer.BYTES) {
+                byte[] frame = new byte[rest.getInt()];
+                rest.get(frame);
+                frames.accept(ByteBuffer.wrap(frame));
+            }
+        }
+    }
+
+    Conversation(SimulatedJvm jvm, AcknowledgedRecords acknowledged, ProtocolWords words) {
+        this.jvm = jvm;
+        this.acknowledged = acknowledged;
+        this.words = words;
+        notes = jvm.port().log().notes();
+    }
+
+    @Override
+    public void sent(byte[] bytes) {
+        jvm.runObserving(() -> requests.add(bytes));
+    }
+
+    @Override
+    public void received(byte[] bytes) {
+        jvm.runObserving(() -> responses.add(bytes));
+    }
+
+    private void request(ByteBuffer frame) {
+        short key = frame.getShort(0);
+        // A client asks for the versions in a version that the broker may not know.
+        if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id || notes.areWanted() && key != ApiKeys.API_VERSIONS.id) {
+            RequestHeader header = RequestHeader.parse(frame);
+            ApiMessage request = AbstractRequest
+                    .parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request.data();
+            byCorrelationId.put(header.correlationId(), new Asked(header, request));
+            note(() -> words.request(request));
+        }
+    }
+
+    private void response(ByteBuffer frame) {
+        Asked asked = byCorrelationId.remove(frame.getInt(0));
+        if (asked == null) {
+            return;
+        }
+        AbstractResponse response = AbstractResponse.parseResponse(frame, asked.header);
+        note(() -> words.response(asked.request, response));
+        if (asked.request instanceof ProduceRequestData request) {
+            produced(request, (ProduceResponseData) response.data());
+        } else if (asked.request instanceof EndTxnRequestData end
+                && ((EndTxnResponseData) response.data()).errorCode() == 0) {
+            List<KafkaRecord> records = acknowledged.ended(end);
+            note(() -> ProtocolWords.clause(
+                    (end.committed() ? "has committed" : "has aborted") + " a transaction with ", records));
+        }
+    }
+
+    private void produced(ProduceRequestData request, ProduceResponseData response) {
+        Map<TopicPartition, RecordBatch> batches = words.batches(request);
+        response.responses().forEach(topic -> topic.partitionResponses().stream()
+                .filter(partition -> partition.errorCode() == 0).forEach(partition -> {
+                    TopicPartition place = words.partition(topic.name(), topic.topicId(), partition.index());
+                    List<KafkaRecord> records = PartitionLog.recordsOf(batches.get(place), place, partition.baseOffset());
+                    acknowledged.stored(batches.get(place), records);
+                    note(() -> words.acknowledgement(records));
+                }));
+    }
+
+    private void note(Supplier<String> clause) {
+        String text = notes.areWanted() ? clause.get() : "";
+        if (!text.isEmpty()) {
+            notes.add(Note.Kind.EVENT, text, "");
+        }
+    }
+}
