@@ -91,6 +91,7 @@ public final class SimulatedJvm {
         port.log().source(SimulatedThread::currentOwner);
         // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
         port.log().notes().locateBy(() -> SimulatedThread.currentOwner() != null
+                && !SimulatedThread.currentOwner().node().isServer()
                 && (world.cluster().ranApplication() || accesses.notes.hasAny())
                         ? Frames.site(SimulatedProcess.current()::isApplication)
                         : Note.Site.NONE);

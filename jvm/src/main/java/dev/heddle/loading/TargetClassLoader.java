@@ -40,6 +40,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private final ClassPath classPath;
     private final String classPathText;
     private final Scopes scopes;
+    private final Map<String, Scope> scopesByName = new ConcurrentHashMap<>();
     private final TargetClasses classes;
     /** The loader of the classes that all processes share. An optional part of the API may be the scenario's. */
     private final ClassLoader shared;
@@ -112,7 +113,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
 
     @Override
     public Scope scope(String className) {
-        return scopes.of(className.replace('.', '/'));
+        return scopesByName.computeIfAbsent(className, name -> scopes.of(name.replace('.', '/')));
     }
 
     private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {

@@ -11,7 +11,10 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,13 +78,25 @@ final class BrokerProcess {
         // Kafka does not start in the Turkish locale, which the audit uses.
         Locale.setDefault(Locale.US);
         KafkaConfig config = KafkaConfig.fromProps(settings(index), false);
-        new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(config.nodeId())
-                .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(FOLDER)
-                .setMetadataLogDirectory(FOLDER).setIgnoreFormatted(true).run();
+        if (!Files.exists(Path.of(FOLDER, "meta.properties"))) {
+            format(config.nodeId());
+        }
         server = new KafkaRaftServer(config, Time.SYSTEM);
         broker = (BrokerServer) ((Option<?>) Internals.read(server, "broker")).get();
         Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "kafka-shutdown"));
         server.startup();
+    }
+
+    /** Prepares the disk. Kafka does not force these files, but a real disk was prepared long before any fault. */
+    private static void format(int nodeId) throws Exception {
+        new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(nodeId)
+                .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(FOLDER)
+                .setMetadataLogDirectory(FOLDER).run();
+        for (Path path = Path.of(FOLDER, "bootstrap.checkpoint"); path != null; path = path.getParent()) {
+            try (FileChannel channel = FileChannel.open(path)) {
+                channel.force(true);
+            }
+        }
     }
 
     private Properties settings(int index) throws IOException {

@@ -30,6 +30,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public final class AnnotatedExecution implements StepListener {
     private final Map<Integer, Integer> unanswered = new TreeMap<>();
     /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
     private final Map<String, Integer> actions = new HashMap<>();
+    private final BitSet ofServers = new BitSet();
     private int clientEvents;
     private ExecutionRecord record;
 
@@ -105,6 +107,10 @@ public final class AnnotatedExecution implements StepListener {
         recorder.stepped(action, world);
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
+        if (world.acted() >= 0 && world.nodes().get(world.acted()).isServer()) {
+            ofServers.set(size());
+            own.removeIf(note -> note.kind() != Kind.LOSS);
+        }
         own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.text(), size()));
         if (world.acted() >= 0) {
             own.addAll(0, changes(recorder.last().node(), world, own));
@@ -253,6 +259,11 @@ public final class AnnotatedExecution implements StepListener {
     /** Returns the words before the name of a step's actor: those for its task, if it is one. */
     String prefix(int step) {
         return task(step) < 0 ? "" : nameOfTask((Run) event(task(step))) + " of ";
+    }
+
+    /** Returns true for a step of a server. Only its effects on clients and on the property are told. */
+    boolean isOfServer(int step) {
+        return ofServers.get(step);
     }
 
     /** Returns true for a command or a fault. */

@@ -114,7 +114,8 @@ final class Deeds {
         if (execution.isIntervention(step)) {
             addLosses(step, deeds);
         }
-        if (step <= lastCrashes.getOrDefault(record.nodeName(), -1) && record.node().before() != null) {
+        if (step <= lastCrashes.getOrDefault(record.nodeName(), -1) && record.node().before() != null
+                && !execution.isOfServer(step)) {
             addDiskUse(record.node().before().disk(), record.node().after().disk(), deeds);
         }
         return deeds;

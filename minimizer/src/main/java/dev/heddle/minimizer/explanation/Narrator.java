@@ -105,6 +105,7 @@ public final class Narrator {
             ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
         }
         relevance.addWriters(violation);
+        relevance.addMentions(violation);
         relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);

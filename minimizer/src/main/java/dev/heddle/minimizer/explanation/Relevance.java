@@ -21,6 +21,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +48,7 @@ final class Relevance {
     private static final double IMPORTANT = 4;
     private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]+\"");
 
     private final Sentences sentences;
     private final AnnotatedExecution execution;
@@ -150,6 +153,16 @@ final class Relevance {
                 raise(step, change.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
                 raise(step, named && rare || last && guilty && quoted ? IMPORTANT : 0);
             }
+        }
+    }
+
+    /** Adds the steps that handle a text which a violation has in quotes, such as the value of a record. */
+    void addMentions(Violation violation) {
+        List<String> quoted = QUOTED.matcher(violation.detail()).results().map(MatchResult::group).limit(2).toList();
+        for (int step = 0; step < relevance.length; step++) {
+            boolean mentions = sentences.of(step).deeds().stream()
+                    .anyMatch(deed -> deed.kind() == Kind.EVENT && quoted.stream().anyMatch(deed.text()::contains));
+            raise(step, mentions ? IMPORTANT : 0);
         }
     }
 

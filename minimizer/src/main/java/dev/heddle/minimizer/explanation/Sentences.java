@@ -53,7 +53,7 @@ public final class Sentences {
     private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.])[\\w.]+://[\\w-]+@([\\w.-]+):\\d+");
     /** Matches the part of a name that only says which machinery of a node is at work. */
     private static final Pattern MACHINERY =
-            Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|\\S*io\\.pinned).*");
+            Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|kafka-\\S*thread|\\S*io\\.pinned).*");
 
     private final AnnotatedExecution execution;
     private final Deeds deeds;
@@ -101,7 +101,8 @@ public final class Sentences {
                 : event instanceof Handover own ? own : null;
         // The reader knows the node whose view or connection has changed, but not the library's actor that did it.
         boolean ofNode = handover != null && !deeds.isOwn(handover) && (isMachinery(handover)
-                || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol());
+                || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol())
+                || handover != null && execution.isOfServer(step);
         String actor = ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
                 ? name(Event.nodeOf(execution.owner(step)))
                 : execution.prefix(step) + name(execution.owner(step));
@@ -155,6 +156,8 @@ public final class Sentences {
         if (execution.isIntervention(step) || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
             boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
+        } else if (execution.isOfServer(step)) {
+            return SILENT;
         } else if (done.isEmpty() && TestProgram.isTestThread(execution.owner(step)) && execution.task(step) < 0
                 && origin.delayNanos() < Deeds.MOMENT_NANOS) {
             return runsApplication ? FAINT : SILENT;
