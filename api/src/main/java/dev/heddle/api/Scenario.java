@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.invariants.GeneralInvariants;
 import java.time.Duration;
@@ -299,6 +300,26 @@ public final class Scenario {
     /** Adds faults that the system must tolerate; there are none by default. */
     public Scenario tolerates(Fault... faults) {
         Stream.of(faults).forEach(fault -> definition.tolerates.add(Faults.named(fault.toString())));
+        return this;
+    }
+
+    /**
+     * Sets the share of the faults that all servers get together; 0.1 by default. A fault of a link between the
+     * application and a server counts as the application's. Servers get no injected exceptions and no disk errors.
+     *
+     * @throws IllegalArgumentException unless the share lies between 0 (never) and 1
+     */
+    public Scenario serverFaults(double share) {
+        definition.serverFaults = new ServerFaults(share, definition.serverFaults.losePower());
+        return this;
+    }
+
+    /**
+     * Lets servers lose power. By default they are only killed, because many acknowledge data that they have not forced
+     * to disk.
+     */
+    public Scenario serversLosePower() {
+        definition.serverFaults = new ServerFaults(definition.serverFaults.share(), true);
         return this;
     }
 

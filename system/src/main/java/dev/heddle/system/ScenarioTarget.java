@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
@@ -80,6 +81,11 @@ final class ScenarioTarget implements Target {
     @Override
     public Set<FaultKind> faults() {
         return Faults.with(definition.tolerates);
+    }
+
+    @Override
+    public ServerFaults serverFaults() {
+        return definition.serverFaults;
     }
 
     @Override

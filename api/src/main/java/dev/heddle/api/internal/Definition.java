@@ -15,6 +15,7 @@ import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.world.ServerFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,6 +65,7 @@ public final class Definition {
     /** The time at which executions begin, or null for the default. */
     public StartDate date = StartDate.DEFAULT;
 
+    public ServerFaults serverFaults = ServerFaults.DEFAULT;
     public Limits limits;
     public Predicate<States> ready;
     public Duration settles = Duration.ZERO;

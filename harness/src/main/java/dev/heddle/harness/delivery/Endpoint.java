@@ -72,4 +72,9 @@ public final class Endpoint {
     public String toString() {
         return name;
     }
+
+    /** Returns true if the endpoint belongs to a {@linkplain Node#isServer server}. */
+    public boolean isOnServer() {
+        return node() != null && node().isServer();
+    }
 }

@@ -43,14 +43,15 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         public int count(World world) {
             int count = 0;
             for (int i = 0; i < world.size(); i++) {
-                count += canLosePower(world.nodes().get(i)) ? 1 : 0;
+                count += canLosePower(world.nodes().get(i), world) ? 1 : 0;
             }
             return count;
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new Crash(world.nodes().stream().filter(Crash::canLosePower).toList().get(i).name(), true);
+            List<Node> nodes = world.nodes().stream().filter(node -> canLosePower(node, world)).toList();
+            return new Crash(nodes.get(i).name(), true);
         }
     };
 
@@ -64,8 +65,8 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         this(node, false);
     }
 
-    private static boolean canLosePower(Node node) {
-        return node.up() && node.dependsOnPower();
+    static boolean canLosePower(Node node, World world) {
+        return node.up() && node.dependsOnPower() && world.options().serverFaults().allowPowerLoss(node);
     }
 
     private static Event read(Form form, String line) {
@@ -97,6 +98,23 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
     @Override
     public boolean possible(Node own) {
         return own.up();
+    }
+
+    @Override
+    public boolean possible(World world) {
+        return NodeAction.super.possible(world) && !isForbidden(world);
+    }
+
+    @Override
+    public String hindrance(World world) {
+        return isForbidden(world)
+                ? "a server loses power only with Scenario.serversLosePower()"
+                : NodeAction.super.hindrance(world);
+    }
+
+    private boolean isForbidden(World world) {
+        Node own = world.node(node);
+        return losesPower && own != null && !world.options().serverFaults().allowPowerLoss(own);
     }
 
     @Override

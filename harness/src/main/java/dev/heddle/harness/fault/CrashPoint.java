@@ -77,7 +77,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
             // One step can have many operations on files, such as all those of a snapshot.
             count = (int) rng.nextLogUniform(1, MAX_COUNT_OF_FILES);
         }
-        return attempt(pending, new DiskPoint(operation, count), losesPower);
+        return attempt(world, pending, new DiskPoint(operation, count), losesPower);
     }
 
     /** Parses the part of the line after {@code crash }. */
@@ -118,12 +118,15 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
     @Override
     public Action find(World world, Match match) {
         Pending pending = pending(world, match);
-        return pending == null ? null : attempt(pending, point, losesPower);
+        return pending == null ? null : attempt(world, pending, point, losesPower);
     }
 
-    private static Action attempt(Pending pending, DiskPoint point, boolean losesPower) {
+    private static Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
+        if (losesPower && !world.options().serverFaults().allowPowerLoss(pending.receiver().node())) {
+            return null;
+        }
         return new FaultDuringDelivery(pending,
-                (world, happened) -> world.operator().crashAt(point, pending, crashed -> {
+                (same, happened) -> world.operator().crashAt(point, pending, crashed -> {
                     if (crashed && losesPower) {
                         pending.receiver().node().losePower();
                     }

@@ -74,4 +74,9 @@ final class FaultDuringDelivery implements Effect {
         }
         return onlyArrived ? new Arrive(handover) : handover;
     }
+
+    @Override
+    public boolean hitsServers(World world) {
+        return pending.receiver().isOnServer();
+    }
 }

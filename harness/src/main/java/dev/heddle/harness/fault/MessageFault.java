@@ -61,6 +61,11 @@ interface MessageFault extends ReplayableEvent, Event.External {
         }
 
         @Override
+        public boolean hitsServers(World world) {
+            return message.from().isOnServer() && message.to().isOnServer();
+        }
+
+        @Override
         public Event toEvent() {
             return event.apply(message.envelope());
         }

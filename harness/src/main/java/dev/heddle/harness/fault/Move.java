@@ -75,4 +75,11 @@ public abstract class Move {
             super(name, low, high);
         }
     }
+
+    /** A move whose actions end faults. */
+    public abstract static class Repair extends Move {
+        Repair(String name, double low, double high) {
+            super(name, low, high);
+        }
+    }
 }

@@ -17,13 +17,13 @@ public final class Outage {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return crashOf(world.nodeThatIs(true, i));
+            return crashOf(world.nodeThatIs(true, i), world);
         }
 
         @Override
         public List<Action> atOnce(World world, Action first, Rng rng) {
             List<Action> others = new ArrayList<>();
-            world.nodes().stream().filter(Node::up).map(Outage::crashOf).forEach(others::add);
+            world.nodes().stream().filter(Node::up).map(node -> crashOf(node, world)).forEach(others::add);
             others.remove(first);
             for (int spared = rng.nextInt(others.size()); spared > 0; spared--) {
                 others.remove(rng.nextInt(others.size()));
@@ -36,7 +36,7 @@ public final class Outage {
 
     private Outage() {}
 
-    private static Crash crashOf(Node node) {
-        return new Crash(node.name(), node.dependsOnPower());
+    private static Crash crashOf(Node node, World world) {
+        return new Crash(node.name(), Crash.canLosePower(node, world));
     }
 }

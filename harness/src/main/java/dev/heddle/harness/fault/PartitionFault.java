@@ -49,7 +49,7 @@ public final class PartitionFault {
             return new Partition(List.of(with, without));
         }
     };
-    private static final Move HEAL = new Move("heal", 0.005, 0.3) {
+    private static final Move HEAL = new Move.Repair("heal", 0.005, 0.3) {
         @Override
         public int count(World world) {
             int cuts = healable(world);
@@ -222,6 +222,15 @@ public final class PartitionFault {
         @Override
         public ExternalAction repair() {
             return new HealAll();
+        }
+
+        /** Returns true if the partition separates two servers, or isolates a server from several other nodes. */
+        @Override
+        public boolean hitsServers(World world) {
+            List<List<String>> withServers = groups.stream()
+                    .filter(group -> group.stream().map(world::node).anyMatch(Node::isServer)).toList();
+            return withServers.size() > 1
+                    || withServers.size() == 1 && withServers.get(0).size() == 1 && nodes().size() > 2;
         }
 
         /** Returns resets of all connections between the groups. */

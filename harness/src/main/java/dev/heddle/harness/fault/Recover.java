@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 
 /** Restart of a crashed node from its durable state. */
 public record Recover(String node) implements NodeAction {
-    static final Move MOVE = new Move("recover", 0.01, 0.5) {
+    static final Move MOVE = new Move.Repair("recover", 0.01, 0.5) {
         @Override
         public List<Event> insertions(List<String> nodes) {
             return nodes.stream().<Event>map(Recover::new).toList();
@@ -53,5 +53,10 @@ public record Recover(String node) implements NodeAction {
     @Override
     public void applyTo(World world, Node own) {
         world.operator().start(own);
+    }
+
+    @Override
+    public boolean hitsServers(World world) {
+        return false;
     }
 }

@@ -11,14 +11,15 @@ import java.util.function.UnaryOperator;
 
 /** A fault that starts a system without some of its nodes and adds them later. Exists only in simulated time. */
 public final class ScaleOut {
-    private static final Move MOVE = new Move("scale-out", 0.005, 0.25) {
-        /** Reserves the last nodes. The first node always starts, because a cluster needs its first seed node. */
+    private static final Move MOVE = new Move.Repair("scale-out", 0.005, 0.25) {
+        /** Reserves the last nodes of the application. */
         @Override
         public List<Action> beforeBoot(World world, Rng rng) {
-            if (!world.simulated() || world.size() < 2) {
+            List<Node> nodes = reservable(world);
+            if (!world.simulated() || nodes.isEmpty()) {
                 return List.of();
             }
-            return world.nodes().stream().skip(1 + rng.nextInt(world.size() - 1)).filter(node -> !node.reserved())
+            return nodes.stream().skip(rng.nextInt(nodes.size())).filter(node -> !node.reserved())
                     .<Action>map(node -> new Reserve(node.name())).toList();
         }
 
@@ -43,6 +44,11 @@ public final class ScaleOut {
 
     private ScaleOut() {}
 
+    /** Leaves out the servers, and the application's first node, because a cluster needs its first seed node. */
+    private static List<Node> reservable(World world) {
+        return world.nodes().stream().filter(node -> !node.isServer()).skip(1).toList();
+    }
+
     private static List<Node> reserved(World world) {
         return world.nodes().stream().filter(Node::reserved).toList();
     }
@@ -61,12 +67,19 @@ public final class ScaleOut {
 
         @Override
         public boolean possible(Node own) {
-            return own.index() > 0 && own.incarnation() == 0 && !own.reserved();
+            return own.incarnation() == 0 && !own.reserved();
+        }
+
+        @Override
+        public boolean possible(World world) {
+            return NodeAction.super.possible(world) && reservable(world).contains(world.node(node));
         }
 
         @Override
         public String hindrance(World world) {
-            return "each node except the first can be reserved once, at 0s and before all other events";
+            return world.node(node) != null && world.node(node).isServer()
+                    ? "a server cannot be reserved"
+                    : "each node except the first can be reserved once, at 0s and before all other events";
         }
 
         @Override

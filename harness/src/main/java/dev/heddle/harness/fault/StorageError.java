@@ -62,7 +62,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
 
     @Override
     public boolean possible(Node own) {
-        return !own.disk().isDue(error);
+        return !own.isServer() && !own.disk().isDue(error);
     }
 
     @Override

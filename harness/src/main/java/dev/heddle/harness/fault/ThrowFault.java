@@ -60,7 +60,11 @@ record ThrowFault(Handover during) implements HandoverFault {
         return pending == null ? null : attempt(pending);
     }
 
+    /** Returns the delivery with the fault, or null if the receiver is a server. */
     static Action attempt(Pending pending) {
+        if (pending.receiver().isOnServer()) {
+            return null;
+        }
         return new FaultDuringDelivery(pending, (world, happened) -> world.operator().throwInHandler(happened),
                 ThrowFault::new);
     }

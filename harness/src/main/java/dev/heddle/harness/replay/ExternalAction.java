@@ -29,4 +29,9 @@ public interface ExternalAction extends ReplayableEvent, Effect, Event.External 
     default Event toEvent() {
         return this;
     }
+
+    @Override
+    default boolean hitsServers(World world) {
+        return !faultFree() && !nodes().isEmpty() && nodes().stream().allMatch(name -> world.node(name).isServer());
+    }
 }

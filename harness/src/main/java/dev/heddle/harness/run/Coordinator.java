@@ -53,8 +53,8 @@ public final class Coordinator implements AutoCloseable {
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
         this.target = target;
         this.options = options;
-        world = new World(new WorldOptions(
-                target.nodes(), options.network(), options.timing(), target.preferences().maxClockSkew()));
+        world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
+                target.preferences().maxClockSkew(), target.serverFaults()));
         monitors = new Monitors(invariants, world);
         open();
     }

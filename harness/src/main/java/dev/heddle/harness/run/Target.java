@@ -4,6 +4,7 @@ import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import java.util.Collection;
@@ -50,6 +51,11 @@ public interface Target {
     /** Returns the faults that the target claims to tolerate on its network. By default there are none. */
     default Set<FaultKind> faults() {
         return Set.of();
+    }
+
+    /** Returns the part of those faults that servers get. */
+    default ServerFaults serverFaults() {
+        return ServerFaults.DEFAULT;
     }
 
     /** Returns the default settings for fuzzing. */

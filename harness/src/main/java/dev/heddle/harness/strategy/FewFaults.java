@@ -65,6 +65,7 @@ public final class FewFaults {
     private record Entry(long nanos, Move move) {}
 
     private final Rng rng;
+    private final FaultTurns turns;
     private final FuzzSettings settings;
     private final long reactionMillis;
     private final Deque<Entry> plan = new ArrayDeque<>();
@@ -76,6 +77,7 @@ public final class FewFaults {
 
     private FewFaults(List<FaultKind> kinds, FuzzSettings settings, Duration reaction, Limits limits, Rng rng) {
         this.rng = rng;
+        turns = new FaultTurns(rng);
         this.settings = settings;
         reactionMillis = reaction.toMillis();
         long spareMillis = TimeUnit.NANOSECONDS.toMillis(limits.nanos()) - USUAL_LENGTH * reactionMillis;
@@ -167,12 +169,12 @@ public final class FewFaults {
     private List<ExternalAction> begin(Move planned, World world) {
         Move move = planned.count(world) > 0 ? planned : beginnings(Faults.ofMove(planned.name()).orElseThrow()).get(0);
         int count = move.count(world);
-        if (count == 0) {
+        List<Action> drawn = count == 0 ? List.of() : turns.draw(move, count, world);
+        if (drawn.isEmpty()) {
             return List.of();
         }
         world.history().choseFault(move.name());
-        Action first = move.at(world, rng.nextInt(count), rng);
-        List<ExternalAction> faults = Stream.concat(Stream.of(first), move.atOnce(world, first, rng).stream())
+        List<ExternalAction> faults = drawn.stream()
                 .map(fault -> ((ExternalAction) fault).lasting(rng.nextBetween(1, (int) reactionMillis))).toList();
         faults.stream().filter(fault -> fault.repair() != null).forEach(open::add);
         return faults;

@@ -10,7 +10,6 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
  */
 final class RandomStrategy implements Strategy {
     private final Rng rng;
+    private final FaultTurns turns;
     private final DeliveryPolicy order;
     /** The moves that are possible in this execution. */
     private Mix.Weighted[] moves;
@@ -32,6 +32,7 @@ final class RandomStrategy implements Strategy {
 
     RandomStrategy(FuzzSettings settings, Rng rng, DeliveryPolicies.Kind kind) {
         this.rng = rng;
+        turns = new FaultTurns(rng);
         CommandMove commands = new CommandMove(settings.workload(), settings.clients());
         moves = Mix.draw(rng, commands, settings).moves().toArray(Mix.Weighted[]::new);
         commands.allow(settings.commands() >= 0 ? settings.commands() : rng.nextInt(FuzzSettings.MAX_COMMANDS + 1));
@@ -57,22 +58,23 @@ final class RandomStrategy implements Strategy {
         int drawn = draw();
         while (drawn >= 0 && action == null) {
             Move move = moves[drawn].move();
-            action = move.at(world, place(move, counts[drawn], world), rng);
+            action = moves[drawn].fault()
+                    ? fault(move, counts[drawn], world)
+                    : move.at(world, place(move, counts[drawn], world), rng);
             if (action == null) {
                 // The action is not possible after all, so another move is drawn.
                 chances[drawn] = 0;
                 drawn = draw();
-            } else {
-                if (moves[drawn].fault()) {
-                    world.history().choseFault(move.name());
-                }
-                List<Action> following = move.atOnce(world, action, rng);
-                if (!following.isEmpty()) {
-                    atOnce.addAll(following);
-                }
             }
         }
         return action;
+    }
+
+    private Action fault(Move move, int count, World world) {
+        if (atOnce.addAll(turns.draw(move, count, world))) {
+            world.history().choseFault(move.name());
+        }
+        return atOnce.poll();
     }
 
     @Override

@@ -90,10 +90,13 @@ public final class ScheduleReplay implements Strategy {
         boolean late = world.model().isLate(event);
         boolean early = !world.readiness().reached() && needsReadiness(At.plain(event));
         Action action = late || early ? null : (strict ? Match.EXACT : Match.EARLIEST).find(event, world);
+        boolean forbidden = FaultTurns.isForbidden(action, world);
+        action = forbidden ? null : action;
         if (action == null && strict) {
             String hindrance =
                     late ? "the time has passed"
-                            : early ? "the system is not ready yet" : BlockedReason.of(event, world);
+                            : early ? "the system is not ready yet"
+                                    : forbidden ? "the scenario has serverFaults(0)" : BlockedReason.of(event, world);
             divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));
         } else if (action == null) {
             skipped.add(next);

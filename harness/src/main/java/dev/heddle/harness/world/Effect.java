@@ -7,4 +7,9 @@ public interface Effect extends Action {
 
     /** Performs the action. Called by {@link World#apply} only. */
     void applyTo(World world);
+
+    /** Returns true for a fault that counts towards the {@linkplain ServerFaults#share share of the servers}. */
+    default boolean hitsServers(World world) {
+        return false;
+    }
 }

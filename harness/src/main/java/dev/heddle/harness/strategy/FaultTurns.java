@@ -1,0 +1,83 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.fault.Move;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.world.Effect;
+import dev.heddle.harness.world.ServerFaults;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Draws the faults of a strategy so that servers get their {@linkplain ServerFaults#share share}.
+ *
+ * <p>For each move, a draw decides whether its next fault hits the servers or the application. That decision stands
+ * until such a fault is possible. So the share does not grow with the number of servers, with the number of their
+ * steps, or while the application is down.
+ */
+final class FaultTurns {
+    private static final int DRAWS_PER_ACTION = 8;
+    private static final int MAX_DRAWS = 200;
+
+    private final Rng rng;
+    /** True for the moves whose next fault hits the servers. */
+    private final Map<Move, Boolean> serversNext = new HashMap<>();
+
+    FaultTurns(Rng rng) {
+        this.rng = rng;
+    }
+
+    /**
+     * Returns an action of a fault's move, followed by those that happen at the same moment. Returns an empty list if
+     * no action is possible.
+     *
+     * @param count the positive result of {@link Move#count}
+     */
+    List<Action> draw(Move move, int count, World world) {
+        boolean divided = !(move instanceof Move.Repair) && world.nodes().stream().anyMatch(Node::isServer);
+        Action first = divided ? inTurn(move, count, world) : move.at(world, rng.nextInt(count), rng);
+        if (first == null) {
+            return List.of();
+        }
+        List<Action> actions = new ArrayList<>(move.atOnce(world, first, rng));
+        if (divided && (!hitsServers(first, world) || share(world) == 1)) {
+            // An outage of servers may include the application, but not the other way round.
+            actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
+        }
+        actions.add(0, first);
+        return actions;
+    }
+
+    private Action inTurn(Move move, int count, World world) {
+        boolean servers = serversNext.computeIfAbsent(move, key -> rng.chance(share(world)));
+        Action other = null;
+        for (int draws = Math.min(MAX_DRAWS, DRAWS_PER_ACTION * count); draws > 0; draws--) {
+            Action action = move.at(world, rng.nextInt(count), rng);
+            if (action != null && hitsServers(action, world) == servers) {
+                serversNext.remove(move);
+                return action;
+            }
+            other = action == null ? other : action;
+        }
+        // The application does not wait for the servers, because some faults never hit them.
+        return servers && share(world) < 1 ? other : null;
+    }
+
+    /** Returns true for a fault of servers in a world in which they get none. */
+    static boolean isForbidden(Action action, World world) {
+        return share(world) == 0 && hitsServers(action instanceof Intervention timed ? timed.action() : action, world);
+    }
+
+    private static boolean hitsServers(Action action, World world) {
+        return action instanceof Effect effect && effect.hitsServers(world);
+    }
+
+    private static double share(World world) {
+        return world.options().serverFaults().share();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.delivery.Node;
+
+/**
+ * The faults that {@linkplain Node#isServer servers} get.
+ *
+ * @param share the share of all servers together in each kind of fault
+ * @param losePower false if servers are only killed, because they do not promise to survive a loss of power
+ */
+public record ServerFaults(double share, boolean losePower) {
+    public static final ServerFaults DEFAULT = new ServerFaults(0.1, false);
+
+    public ServerFaults {
+        if (!(share >= 0 && share <= 1)) {
+            throw new IllegalArgumentException("the servers' share of faults must lie between 0 and 1, was " + share);
+        }
+    }
+
+    /** Returns true if a node, which need not be a server, may lose power. */
+    public boolean allowPowerLoss(Node node) {
+        return losePower || !node.isServer();
+    }
+}
