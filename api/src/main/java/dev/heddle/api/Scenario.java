@@ -287,6 +287,22 @@ public final class Scenario {
     }
 
     /**
+     * Sets the number of rounds in an execution, for a system whose start is costly. Each round has new commands and
+     * faults, within {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
+     * properties with a deadline are checked. The next round continues with the same nodes and data, and properties
+     * keep their memories. Needs simulated time.
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public Scenario rounds(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("rounds must be positive, was " + count);
+        }
+        definition.rounds = count;
+        return this;
+    }
+
+    /**
      * Sets the time that the wall clocks show when an execution begins; 2026-01-01T00:00:00Z by default. The option
      * {@code --begins-at} replaces it.
      *

@@ -182,7 +182,7 @@ public final class Session {
         int before = exact.size();
         exact.addAll(timed() ? events.stream().map(this::timed).toList() : events);
         List<Event> rest = timeline.remaining(kept).stream()
-                .filter(event -> !exact.get(exact.size() - 1).last() || !event.last())
+                .takeWhile(event -> !exact.get(exact.size() - 1).last() || !event.last())
                 .toList();
         DebugStrategy replay = replayOf(exact, rest);
         Timeline changed = execute(replay);
@@ -239,11 +239,11 @@ public final class Session {
     }
 
     private void checkEditable(int step) {
-        for (Event event : timeline.chosen(step)) {
-            if (event.last()) {
-                throw new DebuggerException("after '" + event.line() + "' all steps are automatic; go back before it"
-                        + " to change the execution");
-            }
+        List<Event> chosen = timeline.chosen(step);
+        Event latest = chosen.isEmpty() ? null : chosen.get(chosen.size() - 1);
+        if (latest != null && latest.last()) {
+            throw new DebuggerException("after '" + latest.line() + "' all steps are automatic; go back before it"
+                    + " to change the execution");
         }
     }
 

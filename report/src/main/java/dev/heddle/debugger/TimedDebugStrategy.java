@@ -21,7 +21,8 @@ final class TimedDebugStrategy implements DebugStrategy {
     private final int lastStep;
     private int fuzzStepsLeft;
     private int fuzzedSteps;
-    private int steps;
+    /** The world's count of steps when the execution began, or -1 before that. */
+    private long firstStep = -1;
 
     private TimedDebugStrategy(
             List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
@@ -50,8 +51,11 @@ final class TimedDebugStrategy implements DebugStrategy {
 
     @Override
     public Action choose(World world) {
+        // The steps of a fair end between two rounds are chosen elsewhere, and count as well.
+        firstStep = firstStep < 0 ? world.history().steps() : firstStep;
+        long steps = world.history().steps() - firstStep;
         Action action = null;
-        if (steps >= fuzzFrom && fuzzStepsLeft > 0) {
+        if (steps >= fuzzFrom && fuzzStepsLeft > 0 && !world.fairEnd().begun()) {
             action = fuzzer.choose(world);
             fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;
             fuzzedSteps += action == null ? 0 : 1;
@@ -59,7 +63,6 @@ final class TimedDebugStrategy implements DebugStrategy {
         if (action == null && steps < lastStep) {
             action = replay.choose(world);
         }
-        steps++;
         return action;
     }
 

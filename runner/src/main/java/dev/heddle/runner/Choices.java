@@ -79,7 +79,8 @@ public final class Choices {
     }
 
     /**
-     * Returns the limits of an execution. Limits that the user gives replace both limits of the target.
+     * Returns the limits of an execution. Limits that the user gives replace both limits of the target, but not its
+     * number of rounds.
      *
      * @param deliveries the maximum number of deliveries, or 0
      * @param nanos the maximum virtual time, or {@link Long#MAX_VALUE}
@@ -87,12 +88,13 @@ public final class Choices {
     public static Limits limits(long deliveries, long nanos, Target target, Timing timing) {
         if (nanos != Long.MAX_VALUE && !timing.simulated()) {
             throw new UsageException("a limit of virtual time needs simulated time; limit the deliveries instead");
-        } else if (deliveries != 0) {
-            return new Limits(deliveries, nanos);
-        } else if (nanos != Long.MAX_VALUE) {
-            return Limits.ofTime(Duration.ofNanos(nanos));
         }
         Limits preferred = target.preferences().limits();
+        if (deliveries != 0) {
+            return new Limits(deliveries, nanos, preferred.rounds());
+        } else if (nanos != Long.MAX_VALUE) {
+            return Limits.ofTime(Duration.ofNanos(nanos)).withRounds(preferred.rounds());
+        }
         return preferred.timed() && !timing.simulated() ? Limits.DEFAULT : preferred;
     }
 

@@ -39,7 +39,7 @@ public record AcknowledgedCommands(Definition scenario,
         return "an execution with a complete fair end, and an answer for which the scenario returns a ReadBack";
     }
 
-    /** An acknowledged command whose effect no query has shown yet. */
+    /** An acknowledged command whose effect no query of this round has shown yet. */
     private static final class Unconfirmed {
         ClientEvent command;
         String acknowledgement;
@@ -53,8 +53,9 @@ public record AcknowledgedCommands(Definition scenario,
     private final class Reader implements FairEndMonitor {
         /** The commands of the workload, by operation. */
         private final Map<Integer, ClientEvent> commands = new HashMap<>();
+        private final List<Unconfirmed> acknowledged = new ArrayList<>();
         private final List<Unconfirmed> unconfirmed = new ArrayList<>();
-        /** True once queries are being sent; the workload has ended then. */
+        /** True once queries are being sent; the round's workload has ended then. */
         private boolean reading;
         private boolean confirmed;
         private int seen;
@@ -80,6 +81,18 @@ public record AcknowledgedCommands(Definition scenario,
         public Violation unmet(Cluster cluster) {
             return unconfirmed(cluster).stream().filter(open -> !open.attempts.isEmpty()).findFirst()
                     .map(this::violation).orElse(null);
+        }
+
+        /** Reads all commands back again, because a fault can destroy what an earlier round has confirmed. */
+        @Override
+        public void nextRound(Cluster cluster) {
+            unconfirmed(cluster).clear();
+            for (Unconfirmed open : acknowledged) {
+                open.attempts.clear();
+                open.lastAnswer = null;
+                unconfirmed.add(open);
+            }
+            reading = false;
         }
 
         @Override
@@ -127,6 +140,7 @@ public record AcknowledgedCommands(Definition scenario,
                 String query = syntax.queryText(readBack.query(), command.text());
                 open.query = new Query(command.client(), receivers(query, command), query);
                 open.confirms = readBack.confirms();
+                acknowledged.add(open);
                 unconfirmed.add(open);
             }
         }

@@ -47,7 +47,9 @@ public record Availability(Definition scenario, Duration limit,
 
     private final class Waits implements FairEndMonitor {
 
-        /** The first command with each text. It is removed once a repetition in the fair end has been answered. */
+        /** The first command with each text. */
+        private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
+        /** The commands of which no repetition has been answered in the fair end of this round. */
         private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
         /** The texts of these repetitions, by operation. */
         private final Map<Integer, String> repetitions = new HashMap<>();
@@ -107,6 +109,7 @@ public record Availability(Definition scenario, Duration limit,
                 } else if (repeating) {
                     repetitions.put(event.operation(), event.text());
                 } else if (!event.client().equals(Workload.PROBER)) {
+                    commands.putIfAbsent(event.text(), event);
                     unconfirmed.putIfAbsent(event.text(), event);
                 }
             }
@@ -120,6 +123,18 @@ public record Availability(Definition scenario, Duration limit,
                 confirmed = true;
             } else if (command != null) {
                 errors.put(command, answer.text());
+            }
+        }
+
+        @Override
+        public void nextRound(Cluster cluster) {
+            unconfirmed(cluster).clear();
+            unconfirmed.putAll(commands);
+            repetitions.clear();
+            errors.clear();
+            repeating = false;
+            if (reader != null) {
+                reader.nextRound(cluster);
             }
         }
 

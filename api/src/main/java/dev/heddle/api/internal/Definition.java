@@ -67,6 +67,8 @@ public final class Definition {
 
     public ServerFaults serverFaults = ServerFaults.DEFAULT;
     public Limits limits;
+    /** The number of rounds of an execution, or null if the scenario has not chosen it. */
+    public Integer rounds;
     public Predicate<States> ready;
     public Duration settles = Duration.ZERO;
     /** The share of executions with a fair end, or null if the scenario has not chosen it. */
@@ -209,8 +211,15 @@ public final class Definition {
     public Preferences preferences() {
         boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
         double share = settleShare != null ? settleShare : live ? 1 : Preferences.DEFAULT.settleShare();
-        return new Preferences(timing, maxCommands, weights, maxClockSkew, share, limits,
+        return new Preferences(timing, maxCommands, weights, maxClockSkew, share, limits.withRounds(rounds()),
                 hasProcesses() ? CLUSTER_REACTION : Preferences.DEFAULT.reaction());
+    }
+
+    private int rounds() {
+        if (rounds != null && rounds > 1 && !timing.simulated()) {
+            throw new IllegalArgumentException("rounds need simulated time; remove rounds(…) or asynchronous()");
+        }
+        return rounds == null ? 1 : rounds;
     }
 
     /** Declares the options that every scenario with processes has, and applies the user's settings. */

@@ -1,14 +1,19 @@
 package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
@@ -16,6 +21,7 @@ import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.loading.TargetClassPath;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +91,30 @@ class PromisesTest {
             """)
     void specialSystemsGetTheirVerdicts(String property, String system, int executions, String expected) {
         assertEquals(expected, verdict(property, system, "actors", executions));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            staysAvailable        | mute after a restart | crash server             | available
+            answersAgain          | mute after a restart | crash server             | no-progress
+            available and durable | in memory            | crash server             | acknowledged-commands-survive
+            noLeaks with a probe  | leaks                | command c1 -> server put | no-leaks
+            """)
+    void eachRoundIsJudgedAgain(String property, String system, String event, String expected) {
+        Target target =
+                Rig.target(CLASSES, "Promises", 1, NetworkKind.FIFO, Map.of("property", property, "system", system));
+        assertInstanceOf(Outcome.Passed.class, withSecondRound(target, "pause server 1s"));
+        assertEquals(expected,
+                assertInstanceOf(Outcome.Violated.class, withSecondRound(target, event)).violation().invariant());
+    }
+
+    private static Outcome withSecondRound(Target target, String event) {
+        Header header = Header.of("Promises", 1, 1).withTiming(Timing.SIMULATED);
+        Schedule schedule = new Schedule(header, Stream.of("at 1s command c1 -> server put", "at 2s settle 20s",
+                "at 23s next round", "at 24s " + event, "at 26s settle 20s").map(Faults.VOCABULARY::parse).toList());
+        try (Replayer replayer = new Replayer(target, target.invariants(), header)) {
+            return replayer.strict(schedule, StepListener.NONE).outcome();
+        }
     }
 
     private static String verdict(String property, String system, String kind, int executions) {

@@ -7,6 +7,7 @@ import static dev.heddle.api.Property.answersAreDurable;
 import static dev.heddle.api.Property.answersEachCommand;
 import static dev.heddle.api.Property.linearizable;
 import static dev.heddle.api.Property.noDeadLetters;
+import static dev.heddle.api.Property.noLeaks;
 import static dev.heddle.api.Property.noUnhandledMessages;
 import static dev.heddle.api.Property.stateSurvivesRestart;
 import static dev.heddle.api.Property.staysAvailable;
@@ -120,6 +121,7 @@ public final class Promises {
             case "available and durable" -> system.tolerates(CRASH).check(staysAvailable(SOON))
                     .check(acknowledgedCommandsSurvive(SOON, (command, answer, client) -> command.equals("put")
                             ? new ReadBack("get", "stored"::equals) : null));
+            case "noLeaks with a probe" -> system.check(answersAgain(SOON, rng -> "get")).check(noLeaks(SOON, 1));
             case "noDeadLetters" -> system.check(noDeadLetters());
             case "noUnhandledMessages" -> system.check(noUnhandledMessages());
             case "answersAreDurable" -> system.check(answersAreDurable()).tolerates(CRASH);
@@ -139,6 +141,11 @@ public final class Promises {
                     seen.add(command);
                     context.getSender().tell(seen.contains("put") ? "stored" : "unknown", context.getSelf());
                 });
+            })).clientsSend(rng -> "put");
+            case "mute after a restart" -> Scenario.of(node("server", n -> {
+                n.disk().write("start");
+                n.disk().sync();
+                return actor(n.disk().records().size() == 1 ? "answers" : "is mute");
             })).clientsSend(rng -> "put");
             case "durable state" -> {
                 var profile = node("profile", n -> new Profile());
@@ -170,6 +177,10 @@ public final class Promises {
             case "fails with status" -> answer.accept(StatusReply.error(new TimeoutException()));
             case "is sold out" -> answer.accept(StatusReply.error("sold out"));
             case "answers only get" -> Optional.of(command).filter("get"::equals).ifPresent(answer);
+            case "leaks" -> {
+                context.actorOf(Props.empty());
+                answer.accept("ok");
+            }
             case "loses" -> context.getSystem().deadLetters().tell(command, context.getSelf());
             case "does not handle" -> context.actorOf(Props.empty()).tell(command, context.getSelf());
             default -> {}

@@ -21,7 +21,7 @@ public final class Node {
     /** The time until which the node handles nothing. */
     long pausedUntilNanos;
     boolean wasPaused;
-    boolean wasDelayed;
+    boolean wasSlow;
     /** The additional time of the next call to a database or service. */
     long slowCallNanos;
     /** The start and the end of the period in which, without a break, some work has waited for a thread. */
@@ -55,9 +55,9 @@ public final class Node {
         return wasPaused;
     }
 
-    /** Returns true if a fault has paused the node since its last start, or delayed a message to or from it. */
+    /** Returns true if a fault of this round has paused this incarnation, or delayed a message to or from it. */
     public boolean wasSlow() {
-        return wasPaused || wasDelayed;
+        return wasSlow;
     }
 
     /** Returns the number of starts: 0 before the boot, 1 after it. */
@@ -184,7 +184,7 @@ public final class Node {
         handle = null;
         pausedUntilNanos = 0;
         wasPaused = false;
-        wasDelayed = false;
+        wasSlow = false;
         slowCallNanos = 0;
         failingCall = 0;
         busyUntilNanos = 0;
@@ -201,7 +201,7 @@ public final class Node {
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
         wasPaused = false;
-        wasDelayed = false;
+        wasSlow = false;
         // Counter 0 is free, because the node's random numbers start at 1.
         crashSeed = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();

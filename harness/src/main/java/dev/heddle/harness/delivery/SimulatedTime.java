@@ -161,8 +161,8 @@ public final class SimulatedTime extends TimeModel {
 
     /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
-        from.wasDelayed |= from != to;
-        to.wasDelayed |= from != to;
+        from.wasSlow |= from != to;
+        to.wasSlow |= from != to;
         link(from, to).delayNanos = nanos;
     }
 
@@ -177,7 +177,7 @@ public final class SimulatedTime extends TimeModel {
         }
     }
 
-    /** Returns the number of times that an actor was held in this execution. */
+    /** Returns the number of times that an actor was held in this round. */
     public int holds() {
         return holds;
     }
@@ -186,6 +186,7 @@ public final class SimulatedTime extends TimeModel {
     public void pause(Node node, long untilNanos) {
         node.pausedUntilNanos = Math.max(node.pausedUntilNanos, untilNanos);
         node.wasPaused = true;
+        node.wasSlow = true;
         firstTimer = null;
     }
 
@@ -214,6 +215,13 @@ public final class SimulatedTime extends TimeModel {
         }
         lossless = true;
         firstTimer = null;
+    }
+
+    /** Lets the network lose messages again, and forgets the stalls and delays of the last round. */
+    public void beginRound(List<Node> nodes) {
+        lossless = false;
+        holds = 0;
+        nodes.forEach(node -> node.wasSlow = false);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
@@ -21,6 +22,12 @@ public record End() implements LastEvent {
     @Override
     public String words(UnaryOperator<String> shown) {
         return "the execution ends";
+    }
+
+    /** An execution can end between the final checks of a round and the next round. */
+    @Override
+    public boolean ends(Event earlier) {
+        return earlier instanceof Settle;
     }
 
     @Override

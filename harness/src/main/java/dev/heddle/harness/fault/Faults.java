@@ -46,7 +46,8 @@ public final class Faults {
             ScaleOut.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
-            Stream.of(Command.VERB, Settle.VERB, End.VERB, Hold.VERB, Preempt.VERB, Postpone.VERB),
+            Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,
+                    Postpone.VERB),
             ALL.stream().flatMap(kind -> kind.verbs().stream()))
             .toList());
 

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 public record Hold(String owner, long millis) implements ExternalAction {
     private static final int NANOS_PER_MILLI = 1_000_000;
     /** More stalls could add up to a time that a correct program does not allow for. */
-    private static final int MAX_PER_EXECUTION = 3;
+    private static final int MAX_PER_ROUND = 3;
 
     public static final Verb VERB = new Verb("hold n1/worker for 5ms", Hold::read);
     public static final Move MOVE = new Move("hold", 0.002, 0.2) {
@@ -32,7 +32,7 @@ public record Hold(String owner, long millis) implements ExternalAction {
 
         @Override
         public int count(World world) {
-            return world.time().holds() < MAX_PER_EXECUTION ? world.ready().size() : 0;
+            return world.time().holds() < MAX_PER_ROUND ? world.ready().size() : 0;
         }
 
         @Override

@@ -1,13 +1,15 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Begins the fair end: the last phase of an execution, in which the system runs without faults.
+ * Begins the fair end: the last phase of an execution or of a round, in which the system runs without faults.
  *
  * <p>The steps of the fair end follow a fixed rule, so schedules do not contain them and a replay computes them again.
  *
@@ -52,5 +54,55 @@ public record Settle(int millis) implements LastEvent {
     @Override
     public void applyTo(World world) {
         world.fairEnd().begin(world.nowNanos() + millis * 1_000_000L);
+    }
+
+    /** The beginning of another round of commands and faults, after a fair end in simulated time. */
+    public record NextRound() implements ExternalAction {
+        static final Verb VERB = new Verb("next round", (form, rest) -> {
+            if (!rest.equals("round")) {
+                throw form.mismatch();
+            }
+            return new NextRound();
+        });
+
+        @Override
+        public String line() {
+            return "next round";
+        }
+
+        @Override
+        public String words(UnaryOperator<String> shown) {
+            return "the next round of commands and faults begins";
+        }
+
+        @Override
+        public List<String> nodes() {
+            return List.of();
+        }
+
+        @Override
+        public boolean faultFree() {
+            return true;
+        }
+
+        @Override
+        public boolean ends(Event earlier) {
+            return earlier instanceof Settle;
+        }
+
+        @Override
+        public boolean possible(World world) {
+            return world.fairEnd().passed();
+        }
+
+        @Override
+        public String hindrance(World world) {
+            return "a round can only follow 'settle', in simulated time";
+        }
+
+        @Override
+        public void applyTo(World world) {
+            world.operator().beginRound();
+        }
     }
 }

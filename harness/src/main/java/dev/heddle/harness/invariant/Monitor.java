@@ -36,8 +36,8 @@ public interface Monitor {
     }
 
     /**
-     * Checks the cluster when an execution has ended without a violation. Also called if the monitor still awaits
-     * something at the {@linkplain Invariant#within deadline} of its invariant.
+     * Checks the cluster when an execution or a round has ended without a violation. Also called if the monitor still
+     * awaits something at the {@linkplain Invariant#within deadline} of its invariant.
      *
      * @param fair true if the execution had a complete fair end, so that whatever has not happened yet never will
      * @return the violation, or null if the invariant holds
@@ -46,8 +46,11 @@ public interface Monitor {
         return null;
     }
 
+    /** Prepares for another round of commands and faults, whose fair end must satisfy the property again. */
+    default void nextRound(Cluster cluster) {}
+
     /**
-     * Returns false if the execution gave the monitor nothing to check. Called at most once, at the end, and not at all
+     * Returns false if the execution gave the monitor nothing to check. Called at the end of each round, and not at all
      * if the monitor asked for views or commands and never got any.
      */
     default boolean judged() {

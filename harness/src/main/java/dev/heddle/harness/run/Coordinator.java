@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
@@ -7,6 +8,7 @@ import dev.heddle.harness.event.At;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.End;
+import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Leftover;
@@ -92,9 +94,9 @@ public final class Coordinator implements AutoCloseable {
 
     /** The loop of one execution: choose, apply, check. */
     private final class Execution {
-        private final FairEndStrategy strategy;
         private final StepListener listener;
         private final Predicate<Cluster> ready = target.newReadiness();
+        private FairEndStrategy strategy;
         private long steps;
         private long stepsBeforeReady;
         private Action action;
@@ -165,11 +167,28 @@ public final class Coordinator implements AutoCloseable {
                 // Threads end with the loop, so they have to be counted now.
                 leftovers = world.census().leftovers();
             }
-            return action == null ? ended(steps, strategy) : null;
+            return action == null ? roundEnded() : null;
+        }
+
+        /** Runs the final checks. If they pass and the execution goes on, chooses the next action. */
+        private Outcome roundEnded() {
+            Outcome result = ended(steps, strategy);
+            if (!(result instanceof Outcome.Passed && strategy.fair() && world.fairEnd().isFollowed()) || stuck) {
+                return result;
+            }
+            monitors.end();
+            leftovers = null;
+            world.fairEnd().pass();
+            strategy = strategy.forNextRound();
+            return chosen();
         }
 
         /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
         private Outcome checked() {
+            if (action instanceof Intervention timed && timed.action() instanceof Settle.NextRound) {
+                stepsBeforeReady = steps;
+                monitors.nextRound();
+            }
             reported = steps;
             listener.stepped(world.history().current(), world);
             Violation violation = world.uncontrolled() == null ? check(steps) : null;
@@ -189,7 +208,7 @@ public final class Coordinator implements AutoCloseable {
                 return ExecutionEnd.NOT_READY;
             } else if (stuck) {
                 return ExecutionEnd.STUCK;
-            } else if (strategy.fair()) {
+            } else if (strategy.fair() || world.fairEnd().passed() && !deliveriesUsedUp()) {
                 return ExecutionEnd.FAIR_END;
             } else if (world.fairEnd().begun() || deliveriesUsedUp()) {
                 return ExecutionEnd.DELIVERY_LIMIT;
@@ -202,7 +221,7 @@ public final class Coordinator implements AutoCloseable {
     private Outcome ended(long steps, FairEndStrategy strategy) {
         boolean fair = strategy.fair();
         Violation violation = steps % options.checkEvery() == 0 || system.isPreempted() ? null : checkAll();
-        if (world.fairEnd().begun() && !fair) {
+        if (world.fairEnd().isRunning() && !fair) {
             monitors.cutOff();
         }
         boolean broken = violation != null;
@@ -280,7 +299,7 @@ public final class Coordinator implements AutoCloseable {
         List<Event> events = world.history().events().stream()
                 .filter(event -> At.plain(event) instanceof Event.External)
                 .collect(Collectors.toList());
-        if (events.isEmpty() || !events.get(events.size() - 1).last()) {
+        if (events.isEmpty() || !events.get(events.size() - 1).last() || world.fairEnd().passed()) {
             long nanos = world.nowNanos() - World.EPOCH_NANOS;
             events.add(new At(SimulatedTime.roundest(nanos, nanos + nanos / 10 + MILLISECOND), new End()));
         }

@@ -156,6 +156,17 @@ final class Monitors {
         return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], fair));
     }
 
+    /** Tells the monitors that another round begins. */
+    void nextRound() {
+        for (int i = 0; i < monitors.length; i++) {
+            try {
+                monitors[i].nextRound(shown[i]);
+            } catch (Throwable thrown) {
+                blame(i, thrown);
+            }
+        }
+    }
+
     /** Records which monitors had something to check. */
     void end() {
         for (int i = 0; i < monitors.length; i++) {

@@ -14,6 +14,7 @@ import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.strategy.WarmUp;
 import dev.heddle.harness.strategy.WithEnd;
 import dev.heddle.harness.strategy.WithPreemptions;
+import dev.heddle.harness.strategy.WithRounds;
 import dev.heddle.harness.strategy.Workload;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,9 +25,12 @@ import java.util.Optional;
  * @param number the number, from 0
  */
 public record NumberedExecution(long seed, long number) {
+    /** The time between two rounds of a target that states neither a time to recover nor a time to react. */
+    private static final int DEFAULT_RECOVERY_MILLIS = 10_000;
+
     /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
     enum Part {
-        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS
+        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS
     }
 
     /** Returns the generator for all choices of the strategy. */
@@ -41,6 +45,24 @@ public record NumberedExecution(long seed, long number) {
     /** Returns the execution's strategy, with a warm-up, an end and, in simulated time, a time for each choice. */
     public Strategy strategy(StrategyFactory factory, FuzzSettings settings, Coordinator coordinator, Limits limits) {
         Target target = coordinator.target();
+        int settleMillis = target.settleMillis();
+        if (limits.rounds() == 1 || !coordinator.world().simulated()) {
+            return round(factory, settings, coordinator, limits, settleMillis, target.preferences().settleShare());
+        }
+        int statedMillis = Math.max(settleMillis, (int) target.preferences().reaction().toMillis());
+        int recoveryMillis = statedMillis > 0 ? statedMillis : DEFAULT_RECOVERY_MILLIS;
+        Rng seeds = rng(Part.ROUNDS);
+        return new WithRounds(limits, Duration.ofMillis(recoveryMillis), settings, (round, ofRound) -> {
+            int millis = settleMillis > 0 || round == limits.rounds() - 1 ? settleMillis : recoveryMillis;
+            return new NumberedExecution(seeds.nextLong(), round)
+                    .round(factory, ofRound, coordinator, limits, millis, 1);
+        });
+    }
+
+    /** Returns the strategy of one round. {@link WithEnd#of} explains the last two parameters. */
+    private Strategy round(StrategyFactory factory, FuzzSettings settings, Coordinator coordinator, Limits limits,
+            int settleMillis, double settleShare) {
+        Target target = coordinator.target();
         Preferences preferences = target.preferences();
         boolean simulated = coordinator.world().simulated();
         Optional<FewFaults> few = FewFaults.draw(settings, simulated ? preferences.reaction() : Duration.ZERO, limits,
@@ -48,7 +70,7 @@ public record NumberedExecution(long seed, long number) {
         Strategy preempting = new WithPreemptions(factory.create(few.map(FewFaults::rest).orElse(settings), rng()),
                 rng(Part.PREEMPTIONS));
         Rng phases = rng(Part.PHASES);
-        WithEnd ending = WithEnd.of(preempting, phases, limits, target.settleMillis(), preferences.settleShare());
+        WithEnd ending = WithEnd.of(preempting, phases, limits, settleMillis, settleShare);
         if (!simulated) {
             return new WarmUp(ending, phases, 0);
         } else if (few.isPresent()) {

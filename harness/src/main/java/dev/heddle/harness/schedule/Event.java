@@ -34,7 +34,7 @@ public interface Event {
         return UNTIMED;
     }
 
-    /** Returns true if no event can follow. */
+    /** Returns true if a schedule can end with this event. Only an event that {@link #ends} it can follow. */
     default boolean last() {
         return false;
     }

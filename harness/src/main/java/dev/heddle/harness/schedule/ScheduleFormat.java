@@ -96,12 +96,13 @@ public final class ScheduleFormat {
                 continue;
             }
             Event before = events.isEmpty() ? null : events.get(events.size() - 1);
-            if (before != null && before.last()) {
-                throw new ScheduleException(file, i + 1, "nothing can follow '" + before.line()
-                        + "', which ends the execution; remove one of the two");
-            }
             try {
                 Event event = vocabulary.parse(line);
+                if (before != null && before.last() && !(timed && event.ends(before))) {
+                    throw new IllegalArgumentException("nothing can follow '" + before.line()
+                            + "', which ends the execution; remove one of the two"
+                            + (timed ? ", or put a line such as 'at 60s next round' after a 'settle'" : ""));
+                }
                 checkTime(event, before, timed);
                 events.add(event);
             } catch (IllegalArgumentException e) {

@@ -38,6 +38,7 @@ public final class FairEndStrategy implements Strategy {
     private long lastDelivery = -1;
     private long beginNanos;
     private int started;
+    private int earlierProbes;
     private int probes;
     private int probesLeft;
     private boolean timerFired;
@@ -54,7 +55,14 @@ public final class FairEndStrategy implements Strategy {
 
     @Override
     public Action choose(World world) {
-        return world.fairEnd().begun() ? next(world) : before.choose(world);
+        return world.fairEnd().isRunning() ? next(world) : before.choose(world);
+    }
+
+    /** Returns the strategy that follows this fair end. Its probes continue the numbering. */
+    public FairEndStrategy forNextRound() {
+        FairEndStrategy next = new FairEndStrategy(before, workload, goals);
+        next.earlierProbes = earlierProbes + probes;
+        return next;
     }
 
     /** Returns true if the fair end ran to completion, so that liveness properties can be checked. */
@@ -109,7 +117,7 @@ public final class FairEndStrategy implements Strategy {
     }
 
     private Action whenIdle(World world) {
-        String probe = workload.probe(probes);
+        String probe = workload.probe(earlierProbes + probes);
         if ((probe == null || probes > 0) && !deadlines.awaited()) {
             fair = true;
             return null;

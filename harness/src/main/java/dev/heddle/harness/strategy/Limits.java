@@ -6,11 +6,13 @@ import java.time.Duration;
 
 /**
  * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the fair end.
+ * If there are several rounds, each has this length.
  *
  * @param deliveries the maximum number of deliveries
  * @param nanos the maximum virtual time, or {@link Long#MAX_VALUE} if only deliveries count
+ * @param rounds the number of {@linkplain WithRounds rounds} in simulated time
  */
-public record Limits(long deliveries, long nanos) {
+public record Limits(long deliveries, long nanos, int rounds) {
     /** The default maximum number of deliveries, for targets without a limit of time. */
     public static final int DEFAULT_DELIVERIES = 500;
 
@@ -22,9 +24,18 @@ public record Limits(long deliveries, long nanos) {
     private static final long SAFETY_DELIVERIES_PER_MILLISECOND = 2;
 
     public Limits {
-        if (deliveries < 1 || nanos < 1) {
+        if (deliveries < 1 || nanos < 1 || rounds < 1) {
             throw new IllegalArgumentException("the limits of an execution must be positive");
         }
+    }
+
+    /** Creates the limits of an execution with one round. */
+    public Limits(long deliveries, long nanos) {
+        this(deliveries, nanos, 1);
+    }
+
+    public Limits withRounds(int count) {
+        return new Limits(deliveries, nanos, count);
     }
 
     public static Limits ofDeliveries(long deliveries) {

@@ -54,7 +54,7 @@ public final class ScheduleReplay implements Strategy {
         confirm();
         Action action = world.simulated() ? boot(world) : null;
         while (action == null && next < events.size() && divergence == null) {
-            Event event = events.get(next);
+            Event event = nextEvent(world);
             Action due = world.model().dueBefore(event);
             if (due != null) {
                 return due;
@@ -64,8 +64,20 @@ public final class ScheduleReplay implements Strategy {
                 return null;
             }
             action = find(event, world);
+            if (action != null && world.simulated() && event.last() && next < events.size()
+                    && events.get(next).ends(event)) {
+                world.fairEnd().continueAfterwards();
+            }
         }
         return action;
+    }
+
+    /** A lenient replay postpones the next round if the fair end has taken longer than the schedule expects. */
+    private Event nextEvent(World world) {
+        Event event = events.get(next);
+        return next >= exact && world.fairEnd().passed() && world.model().isLate(event)
+                ? new At(world.nowNanos() - World.EPOCH_NANOS, At.plain(event))
+                : event;
     }
 
     /** Returns the next boot, or null if there is none or a node has to be reserved first. */
@@ -107,7 +119,7 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns true for commands, faults and the fair end, which a search begins only once the system is ready. */
-    private static boolean needsReadiness(Event event) {
+    public static boolean needsReadiness(Event event) {
         return event instanceof Event.External
                 && !(event instanceof Boot || event instanceof ScaleOut.Reserve || event instanceof Preempt);
     }

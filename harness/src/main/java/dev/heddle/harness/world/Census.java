@@ -104,6 +104,10 @@ public final class Census {
         probed = true;
     }
 
+    void probesEnd() {
+        probed = false;
+    }
+
     /** Returns true if an actor or thread has a timer that fires once, and soon. */
     public boolean hasTimeout(Endpoint owner) {
         return world.armed().stream().anyMatch(timer -> timer.owner() == owner && !timer.isPeriodic()

@@ -6,12 +6,14 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Action;
 import java.util.List;
 
-/** The last phase of an execution, in which faults stop and a fixed, fair rule chooses every step. */
+/** The last phase of an execution or of a round, in which faults stop and a fixed, fair rule chooses every step. */
 public final class FairEnd {
     private final List<Node> nodes;
     private final PendingEvents pendingEvents;
     /** The virtual time at which the fair end is over, or 0 before it begins. */
     private long overNanos;
+    private boolean followed;
+    private boolean passed;
 
     FairEnd(List<Node> nodes, PendingEvents pendingEvents) {
         this.nodes = nodes;
@@ -20,6 +22,33 @@ public final class FairEnd {
 
     void clear() {
         overNanos = 0;
+        followed = false;
+        passed = false;
+    }
+
+    /** Asks that the strategy chooses again once this round has passed its final checks. */
+    public void continueAfterwards() {
+        followed = true;
+    }
+
+    /** Returns true if the execution goes on after this round. */
+    public boolean isFollowed() {
+        return followed;
+    }
+
+    /** Records that the round has passed its final checks. The system has no faults until the next round begins. */
+    public void pass() {
+        passed = true;
+    }
+
+    /** Returns true from the final checks of a round to the beginning of the next round. */
+    public boolean passed() {
+        return passed;
+    }
+
+    /** Returns true from the beginning of the fair end to its final checks. */
+    public boolean isRunning() {
+        return begun() && !passed;
     }
 
     /** Begins the fair end. Clears all faults, including pending disk errors, except severed links. */
@@ -38,7 +67,7 @@ public final class FairEnd {
         return overNanos;
     }
 
-    /** Returns true once the fair end has begun. */
+    /** Returns true once the fair end of the current round has begun. */
     public boolean begun() {
         return overNanos != 0;
     }

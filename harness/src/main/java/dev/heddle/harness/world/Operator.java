@@ -80,6 +80,14 @@ public final class Operator {
         node.handle(null);
     }
 
+    /** Ends the fair end, so that faults can happen again. The limits count from now. */
+    public void beginRound() {
+        world.fairEnd().clear();
+        world.readiness().set(true);
+        world.census().probesEnd();
+        world.time().beginRound(world.nodes());
+    }
+
     /** Returns true if clients send this command to a node. */
     public boolean accepts(Node node, String command) {
         return world.system.accepts(node, command);

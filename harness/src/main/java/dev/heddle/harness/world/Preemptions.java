@@ -101,13 +101,14 @@ public final class Preemptions {
         return sharedVariables;
     }
 
-    /** Draws the preemptions of the rest of this execution from a generator. */
+    /** Draws the preemptions of the rest of this round from a generator. */
     public void search(Rng source) {
         rng = source;
         left = rng.chance(SHARE) ? 1 + rng.nextInt(MAX_PER_EXECUTION) : 0;
         chance = CHANCE.next(rng);
         aimedLeft = left == 0 ? 0 : MAX_AIMED;
         aimedChance = 0;
+        aimedAt.clear();
     }
 
     void plan(Preempt event) {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The moment at which the system became ready for commands and faults. The limits of an execution count from there. A
- * system without a condition for readiness is ready from the beginning.
+ * system without a condition for readiness is ready from the beginning. Each later round is ready when it begins.
  */
 public final class Readiness {
     private final StepContext context;

@@ -51,6 +51,7 @@ class VocabularyTest {
             new Recover("n1"),
             new Settle(10_000),
             new Settle(2_500),
+            new Settle.NextRound(),
             new PartitionFault.Cut("n1", "n2"),
             new PartitionFault.Heal("n1", "n2"),
             new PartitionFault.HealAll(),

@@ -54,6 +54,11 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
         }
 
         @Override
+        public void nextRound(Cluster cluster) {
+            property.nextRound(cluster);
+        }
+
+        @Override
         public boolean judged() {
             return super.judged() && property.judged();
         }

@@ -48,13 +48,22 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet answered = new BitSet();
+        /** The operations that are probes of this round. A late answer to an earlier probe proves nothing. */
+        private final BitSet probes = new BitSet();
         /** The last answer to a probe that was an error, or null. */
         private String refusal;
         private int seen;
-        private boolean probed;
         private boolean probeAnswered;
         private boolean served;
         private boolean applies;
+
+        @Override
+        public void nextRound(Cluster cluster) {
+            read(cluster);
+            probes.clear();
+            probeAnswered = false;
+            refusal = null;
+        }
 
         @Override
         public boolean judged() {
@@ -63,10 +72,8 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
 
         @Override
         public Violation unmet(Cluster cluster) {
-            List<ClientEvent> events = cluster.clients();
-            while (seen < events.size()) {
-                take(events.get(seen++));
-            }
+            read(cluster);
+            boolean probed = !probes.isEmpty();
             applies = probed || cluster.faultFree() && served;
             int waiting = answered.nextClearBit(0);
             if (probed && !probeAnswered) {
@@ -82,16 +89,24 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
                     + " and was not answered as promised, although no fault happened");
         }
 
+        private void read(Cluster cluster) {
+            List<ClientEvent> events = cluster.clients();
+            while (seen < events.size()) {
+                take(events.get(seen++));
+            }
+        }
+
         private void take(ClientEvent event) {
-            boolean probe = event.client().equals(Workload.PROBER);
             if (event instanceof ClientEvent.Invoked) {
-                probed |= probe;
+                boolean probe = event.client().equals(Workload.PROBER);
+                probes.set(event.operation(), probe);
                 if (event.operation() == operations.size()) {
                     operations.add(event);
                     // Only one of the probes needs an answer.
                     answered.set(event.operation(), probe);
                 }
             } else if (progress.test(event.text())) {
+                boolean probe = probes.get(event.operation());
                 boolean error = ((ClientEvent.Answered) event).error();
                 answered.set(event.operation());
                 served |= !error;

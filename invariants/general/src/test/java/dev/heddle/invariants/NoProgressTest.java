@@ -79,4 +79,18 @@ class NoProgressTest {
         told(2, "c0", "ok");
         settled();
     }
+
+    @Test
+    void eachRoundNeedsAnAnswerToItsOwnProbes() {
+        asked(0, "c0");
+        asked(1, "c0");
+        told(0, "c0", "ok");
+        settled();
+        monitor.nextRound(cluster);
+        asked(2, "c0");
+        told(1, "c0", "ok");
+        assertUnmet(List.of(), "after faults have stopped, no node answers as promised to put 2");
+        told(2, "c0", "ok");
+        settled();
+    }
 }

@@ -74,7 +74,8 @@ final class Reruns {
 
     private Schedule withOvertime(List<Event> events, long nanos) {
         return new Schedule(header, events.stream().map(event -> {
-            if (event instanceof At at && at.event() instanceof Settle settle) {
+            if (event instanceof At at && at.event() instanceof Settle settle
+                    && event == events.get(events.size() - 1)) {
                 return at.with(new Settle(settle.millis() + (int) TimeUnit.NANOSECONDS.toMillis(nanos)));
             }
             return At.plain(event) instanceof End ? new At(event.atNanos() + OVERTIME_NANOS + nanos, new End()) : event;

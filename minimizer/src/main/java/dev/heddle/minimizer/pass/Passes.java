@@ -5,6 +5,7 @@ import dev.heddle.harness.fault.Move;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Plan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,8 +40,13 @@ public final class Passes {
     /** Returns the passes for interventions in simulated time. */
     private static Plan timed(Execution start) {
         Pass singles = new Singles();
+        List<Pass> shrinking = new ArrayList<>(
+                List.of(new FewerNodes(), new Externals(), Chunks.removed(), new MilderFaults(), singles));
+        if (WholeRounds.starts(start.events()).size() > 1) {
+            shrinking.add(0, new WholeRounds());
+        }
         return new Plan(
-                List.of(new FewerNodes(), new Externals(), Chunks.removed(), new MilderFaults(), singles),
+                shrinking,
                 List.of(singles, new LastFaults(), new CommandTexts(start), new NodeNames(), new RoundTimes()),
                 singles,
                 new Retime());

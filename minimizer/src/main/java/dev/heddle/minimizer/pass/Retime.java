@@ -1,6 +1,7 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
@@ -35,11 +36,12 @@ final class Retime implements Mutation {
             Event event = At.plain(timed);
             long gap = timed.atNanos() - before;
             before = timed.atNanos();
+            boolean fixed = event.last() || event instanceof Settle.NextRound;
             // Remove a fault less often than a command, because faults rarely only fill time.
-            if (!event.last() && rng.chance(event.faultFree() ? share : share / current.events().size())) {
+            if (!fixed && rng.chance(event.faultFree() ? share : share / current.events().size())) {
                 continue;
             }
-            if (!event.last() && before > 0 && rng.chance(NEW_GAP)) {
+            if (!fixed && before > 0 && rng.chance(NEW_GAP)) {
                 gap = (long) GAP_NANOS.next(rng) / 1000 * 1000;
             }
             now += gap;

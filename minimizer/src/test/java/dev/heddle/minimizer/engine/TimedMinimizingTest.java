@@ -15,9 +15,13 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.Candidate;
+import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Matching;
 import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
+import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.pass.Passes;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,5 +92,27 @@ class TimedMinimizingTest {
                 "at 0.123456s command c1 -> n1 add 30", "at 4.71s crash n2", "at 8s end")), NetworkKind.FIFO);
         assertEquals(List.of("at 0s command c1 -> n1 add 30", "at 0.001s end"),
                 smallest.events().stream().map(Event::line).toList());
+    }
+
+    @Test
+    void wholeRoundsAreRemovedFirstAndWithFewReplays() {
+        assertEquals(List.of("at 3s command c1 -> n1 add 30"), withoutRounds(1, "add 30", 1));
+        assertEquals(List.of("at 2s command c1 -> n1 add 15", "at 6s settle 3s", "at 11s next round",
+                "at 13s command c1 -> n1 add 9"), withoutRounds(15, "add 9", 8));
+    }
+
+    /** Applies the first pass to four rounds, of which the second adds an amount. Leaves out the end. */
+    private static List<String> withoutRounds(int amount, String lastCommand, int replays) {
+        Schedule schedule = schedule(NetworkKind.FIFO, List.of("at 1s crash n2", "at 5s settle 3s",
+                "at 10s next round", "at 11s command c1 -> n1 add " + amount, "at 15s settle 3s",
+                "at 20s next round", "at 21s crash n3", "at 25s settle 3s",
+                "at 30s next round", "at 32s command c1 -> n1 " + lastCommand, "at 40s end"));
+        try (EngineExperiment experiment =
+                new EngineExperiment(n -> Relay.of(n, LIMIT), Set.of("limit"), RunOptions.of(schedule.header()))) {
+            Execution start = experiment.run(new Candidate(schedule, Matching.EQUAL));
+            List<Pass> first = Passes.all(Set.of()).apply(start).shrinking().subList(0, 1);
+            List<Event> events = Minimizer.shrink(experiment, first, start, replays).events();
+            return events.stream().limit(events.size() - 1).map(Event::line).toList();
+        }
     }
 }

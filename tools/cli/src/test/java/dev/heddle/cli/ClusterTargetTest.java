@@ -74,6 +74,15 @@ class ClusterTargetTest {
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
+    @Test
+    void aMajorityIsHealthyAgainInTheNextRound() throws IOException {
+        String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
+        Path rounds = Files.writeString(folder.resolve("rounds.schedule"), twoCrashes.replace("at 20s crash",
+                "at 15s pause n3 0.001s\nat 16s settle 1s\nat 18s next round\nat 20s crash"));
+        CliRun run = distribution("replay", rounds.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+    }
+
     /** With the second seed, an actor meets the mistake before the node's start does. */
     @ParameterizedTest
     @ValueSource(strings = {"1", "828524966"})

@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Checks that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority} promises.
@@ -49,6 +50,15 @@ public record MajoritySurvives(String id) implements Invariant {
             }
             observe(cluster, acted);
             return violation;
+        }
+
+        /** Forgets the earlier faults, unless the cluster has not recovered from them. */
+        @Override
+        public void nextRound(Cluster cluster) {
+            if (Reunited.divided(cluster) == null) {
+                apart = new boolean[nodes.length][nodes.length];
+                Stream.of(nodes).forEach(node -> node.failed = false);
+            }
         }
 
         private void observe(Cluster cluster, int acted) {

@@ -15,7 +15,7 @@ public final class Reunited {
         return GeneralInvariants.eventually("reunited", Reunited::divided);
     }
 
-    private static Violation divided(Cluster cluster) {
+    static Violation divided(Cluster cluster) {
         for (int node = 0; node < cluster.size(); node++) {
             ClusterView view = (ClusterView) cluster.view(node);
             if (view == null || view.reachableMembers() < cluster.size()) {

@@ -75,6 +75,12 @@ public final class SearchOptions {
                     + " otherwise no limit).")
     private String virtualTime;
 
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "The rounds of commands, faults and recovery in an execution (default: the target's).")
+    private Integer rounds;
+
     public CheckOptions checks() {
         return checks;
     }
@@ -95,7 +101,11 @@ public final class SearchOptions {
     public RunOptions runOptions(Header header, Target target) {
         long deliveries = maxDeliveries == null ? 0 : UsageException.requirePositive("--max-deliveries", maxDeliveries);
         long nanos = DurationOption.nanos("--virtual-time", virtualTime);
-        return RunOptions.of(header).withLimits(Choices.limits(deliveries, nanos, target, header.timing()));
+        Limits limits = Choices.limits(deliveries, nanos, target, header.timing());
+        if (rounds != null && UsageException.requirePositive("--rounds", rounds) > 1 && !header.timing().simulated()) {
+            throw new UsageException("--rounds needs simulated time; leave it out, or add --timing simulated");
+        }
+        return RunOptions.of(header).withLimits(rounds == null ? limits : limits.withRounds(rounds));
     }
 
     public FuzzSettings settings(Target target, Header header) {

@@ -27,7 +27,8 @@ public final class TargetOptions {
     public static final int DEFAULT_NODES = 4;
     private static final int MAX_NODES = 1000;
     private static final List<String> SEARCH_OPTIONS = List.of(
-            "--seed", "--strategy", "--faults", "--weights", "--commands", "--max-deliveries", "--virtual-time");
+            "--seed", "--strategy", "--faults", "--weights", "--commands", "--max-deliveries", "--virtual-time",
+            "--rounds");
 
     @Spec
     private CommandSpec spec;

@@ -1,0 +1,121 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.fault.Sever;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.world.World;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Runs several rounds of commands and faults in one execution in simulated time, so that a costly start is used well.
+ *
+ * <p>Each round has its own strategy, which ends with a fair end. The next round waits for the whole time of that fair
+ * end, even if the properties hold sooner: they may not notice that the system still recovers. It also means that the
+ * times of a round stay valid if the minimizer changes an earlier round.
+ */
+public final class WithRounds implements Strategy {
+    /** The time for the last probes and queries of a fair end to arrive. */
+    private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Limits limits;
+    private final long recoveryNanos;
+    private final FuzzSettings settings;
+    private final BiFunction<Integer, FuzzSettings, Strategy> strategies;
+    private int round;
+    private Strategy current;
+    private long nextRoundNanos;
+    /** The limit of deliveries while the next round is awaited, or 0 at other times. */
+    private long lastDelivery;
+
+    /**
+     * @param recovery the time without faults between two rounds; at least the length of a fair end
+     * @param strategies creates the strategy of a round from its number, which begins at 0, and its settings
+     */
+    public WithRounds(Limits limits, Duration recovery, FuzzSettings settings,
+            BiFunction<Integer, FuzzSettings, Strategy> strategies) {
+        this.limits = limits;
+        this.settings = settings.workload() == Workload.NONE
+                ? settings
+                : settings.withWorkload(new ContinuedWorkload(settings.workload()));
+        this.strategies = strategies;
+        recoveryNanos = recovery.toNanos();
+        current = newStrategy();
+    }
+
+    /** Only the last round severs links, because no later round could check liveness. */
+    private Strategy newStrategy() {
+        return strategies.apply(round, settings.withFaults(
+                settings.faults().stream().filter(kind -> isLast() || kind != Sever.KIND).collect(Collectors.toSet())));
+    }
+
+    private boolean isLast() {
+        return round == limits.rounds() - 1;
+    }
+
+    @Override
+    public Action choose(World world) {
+        if (world.fairEnd().passed()) {
+            return betweenRounds(world);
+        }
+        Action action = current.choose(world);
+        if (!isLast() && action instanceof Intervention timed && timed.action() instanceof Settle) {
+            world.fairEnd().continueAfterwards();
+            long earliest = timed.nanos() + recoveryNanos + MARGIN_NANOS;
+            nextRoundNanos = World.EPOCH_NANOS + SimulatedTime.roundest(earliest, earliest + MARGIN_NANOS);
+        }
+        return action;
+    }
+
+    private Action betweenRounds(World world) {
+        if (lastDelivery == 0) {
+            lastDelivery = world.deliveries()
+                    + Math.max(limits.deliveries(), Limits.ofTime(Duration.ofNanos(recoveryNanos)).deliveries());
+        }
+        long at = Math.max(nextRoundNanos, world.nowNanos());
+        if (world.time().nextNanos() <= at) {
+            return world.deliveries() < lastDelivery ? world.time().next() : null;
+        }
+        lastDelivery = 0;
+        round++;
+        current = newStrategy();
+        return new Intervention(at - World.EPOCH_NANOS, new Settle.NextRound());
+    }
+
+    /** A workload that counts its commands over all rounds, so that their numbers are unique. */
+    private static final class ContinuedWorkload implements Workload {
+        private final Workload workload;
+        private int issued;
+
+        ContinuedWorkload(Workload workload) {
+            this.workload = workload;
+        }
+
+        @Override
+        public String next(int countInRound, Rng rng) {
+            String text = workload.next(issued, rng);
+            issued += text == null ? 0 : 1;
+            return text;
+        }
+
+        @Override
+        public boolean addresses(String node) {
+            return workload.addresses(node);
+        }
+
+        @Override
+        public boolean sends(String command, String node) {
+            return workload.sends(command, node);
+        }
+
+        @Override
+        public boolean serves(String answer) {
+            return workload.serves(answer);
+        }
+    }
+}

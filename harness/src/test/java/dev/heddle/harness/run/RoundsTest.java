@@ -1,0 +1,111 @@
+package dev.heddle.harness.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.audit.RoundTrip;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.fault.End;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleException;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.toy.Bug;
+import dev.heddle.harness.toy.ToyLiveness;
+import dev.heddle.harness.toy.ToyTarget;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RoundsTest {
+    private static final ToyTarget TARGET = ToyTarget.of(3, Bug.NONE);
+    private static final Header HEADER = Header.of("toy", 3, 1).withTiming(Timing.SIMULATED);
+    private static final RunOptions OPTIONS =
+            RunOptions.of(HEADER).withLimits(Limits.ofTime(Duration.ofSeconds(3)).withRounds(3));
+    private static final FuzzSettings SETTINGS =
+            new FuzzSettings(TARGET.workload(), 2, 4, Faults.all(NetworkKind.FIFO), Map.of());
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void roundsReplayExactly(int reactionSeconds) {
+        Target target = TARGET.withReaction(Duration.ofSeconds(reactionSeconds));
+        try (RoundTrip trip = new RoundTrip(target, List.of(ToyLiveness.leader()), OPTIONS, HEADER)) {
+            for (int i = 0; i < 60; i++) {
+                assertEquals(Optional.empty(), trip.difference(i, Strategies.all().get(0), SETTINGS));
+            }
+        }
+    }
+
+    @Test
+    void eachRoundHasItsOwnCommandsAndBeginsWithoutFaults() {
+        int most = 0;
+        try (Coordinator coordinator = new Coordinator(TARGET, List.of(), OPTIONS)) {
+            for (int i = 0; i < 60; i++) {
+                List<Long> starts = new ArrayList<>();
+                new NumberedExecution(1, i).run(coordinator, Strategies.all().get(0), SETTINGS, (action, world) -> {
+                    if (At.plain(action.toEvent()) instanceof Settle.NextRound) {
+                        starts.add(world.nowNanos());
+                        assertEquals(3, world.upCount());
+                        assertEquals(0, world.network().cuts());
+                    }
+                });
+                assertEquals(2, starts.size());
+                assertTrue(starts.get(1) - starts.get(0) > Duration.ofSeconds(10).toNanos());
+                List<String> commands = coordinator.events().stream().map(At::plain).filter(Command.class::isInstance)
+                        .map(command -> ((Command) command).text()).toList();
+                assertEquals(commands.stream().distinct().toList(), commands);
+                most = Math.max(most, commands.size());
+            }
+        }
+        assertEquals(12, most);
+    }
+
+    @Test
+    void aRoundThatFailsItsChecksEndsTheExecution() throws ScheduleException {
+        Schedule schedule = parse("at 1s settle 1s", "at 3s next round", "at 4s command c1 -> n1 put 1",
+                "at 5s settle 1s", "at 7s next round", "at 8s end");
+        ToyLiveness unasked =
+                new ToyLiveness(cluster -> cluster.clients().stream().noneMatch(sent -> sent.client().equals("c1")));
+        try (Replayer replayer = new Replayer(TARGET, List.of(unasked), HEADER)) {
+            assertInstanceOf(Outcome.Violated.class, replayer.strict(schedule, StepListener.NONE).outcome());
+            assertEquals(schedule.events().subList(0, 4), replayer.coordinator().events());
+        }
+    }
+
+    @Test
+    void anExecutionCanEndBetweenTwoRounds() throws ScheduleException {
+        try (Replayer replayer = new Replayer(TARGET, List.of(), HEADER)) {
+            replayer.strict(parse("at 0s settle 1s", "at 5s end"), StepListener.NONE);
+            assertInstanceOf(End.class, At.plain(replayer.coordinator().events().get(1)));
+            assertEquals(ExecutionEnd.FAIR_END, replayer.coordinator().end());
+        }
+    }
+
+    @Test
+    void aFaultAfterAFairEndNeedsANewRound() {
+        assertThrows(ScheduleException.class, () -> parse("at 1s settle 1s", "at 3s crash n1", "at 4s end"));
+    }
+
+    private static Schedule parse(String... lines) throws ScheduleException {
+        List<Event> events = Stream.of(lines).map(Faults.VOCABULARY::parse).toList();
+        return ScheduleFormat.parse(ScheduleFormat.write(new Schedule(HEADER, events)), "rounds", Faults.VOCABULARY);
+    }
+}
