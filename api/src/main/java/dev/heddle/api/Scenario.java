@@ -290,7 +290,7 @@ public final class Scenario {
      * Sets the number of rounds in an execution, for a system whose start is costly. Each round has new commands and
      * faults, within {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
      * properties with a deadline are checked. The next round continues with the same nodes and data, and properties
-     * keep their memories. Needs simulated time.
+     * keep their memories. The default is 3 with servers, and otherwise 1. Needs simulated time.
      *
      * @throws IllegalArgumentException if the number is not positive
      */

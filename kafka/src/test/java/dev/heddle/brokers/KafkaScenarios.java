@@ -126,13 +126,13 @@ final class KafkaScenarios {
         }
     }
 
-    /** A producer sends a record each second to three brokers, which get most of the faults. */
+    /** A producer sends a record each second to three brokers, which get all faults. */
     static Scenario replication(Setup setup) {
         String acks = setup.bug("acks-1", "only the leader acknowledges a record") ? "1" : "all";
         var kafka = Kafka.at(ADDRESS).brokers(3).topic("orders", 1);
         return Scenario.processes(Scenario.process("shop", arguments -> publish(acks)))
                 .uses(kafka).runsFor(Duration.ofSeconds(60))
-                .tolerates(Fault.CRASH, Fault.PARTITION)
+                .tolerates(Fault.CRASH, Fault.PARTITION).serverFaults(1)
                 .check(kafka.acknowledgedRecordsSurvive("orders", RECOVERY));
     }
 

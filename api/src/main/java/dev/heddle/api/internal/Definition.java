@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 public final class Definition {
 
     private static final int DEFAULT_CLIENTS = 2;
+    private static final int ROUNDS_WITH_SERVERS = 3;
 
     /** The default length for processes. It is a time, because heartbeats would use up a limit on deliveries. */
     private static final Limits PROCESS_LIMITS = Limits.ofTime(Duration.ofSeconds(90));
@@ -219,7 +220,7 @@ public final class Definition {
         if (rounds != null && rounds > 1 && !timing.simulated()) {
             throw new IllegalArgumentException("rounds need simulated time; remove rounds(…) or asynchronous()");
         }
-        return rounds == null ? 1 : rounds;
+        return rounds != null ? rounds : application().size() < specs.size() ? ROUNDS_WITH_SERVERS : 1;
     }
 
     /** Declares the options that every scenario with processes has, and applies the user's settings. */

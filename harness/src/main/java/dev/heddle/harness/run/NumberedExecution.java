@@ -49,7 +49,8 @@ public record NumberedExecution(long seed, long number) {
         if (limits.rounds() == 1 || !coordinator.world().simulated()) {
             return round(factory, settings, coordinator, limits, settleMillis, target.preferences().settleShare());
         }
-        int statedMillis = Math.max(settleMillis, (int) target.preferences().reaction().toMillis());
+        int reactionMillis = (int) target.preferences().reaction().toMillis();
+        int statedMillis = reactionMillis > 0 ? reactionMillis : settleMillis;
         int recoveryMillis = statedMillis > 0 ? statedMillis : DEFAULT_RECOVERY_MILLIS;
         Rng seeds = rng(Part.ROUNDS);
         return new WithRounds(limits, Duration.ofMillis(recoveryMillis), settings, (round, ofRound) -> {

@@ -18,6 +18,7 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -55,12 +56,16 @@ public final class FewFaults {
     private static final int AFTERMATH = 2;
     /** The time that the faults and their aftermath usually take, as a multiple of the reaction time. */
     private static final int USUAL_LENGTH = 3;
+    /** The most commands around one fault or repair, their distance from it, and the share that comes before it. */
+    private static final int MAX_COMMANDS = 6;
+    private static final LogUniform COMMAND_MILLIS = new LogUniform(2, 5000);
+    private static final double BEFORE = 0.7;
 
     /**
-     * A planned fault or repair.
+     * A planned fault, repair or command.
      *
      * @param nanos its time, since the system became ready
-     * @param move the move that begins a fault, or null for a repair
+     * @param move the move that begins a fault or sends a command, or null for a repair
      */
     private record Entry(long nanos, Move move) {}
 
@@ -95,7 +100,25 @@ public final class FewFaults {
         if (rng.chance(REPAIRS)) {
             plan.add(new Entry(at, null));
         }
+        if (limits.rounds() > 1 && settings.commands() < 0) {
+            addCommands();
+        }
         plan.removeIf(entry -> entry.nanos() >= limits.nanos());
+    }
+
+    /** Surrounds each fault with commands. A system with rounds is too costly to wait for that to happen by chance. */
+    private void addCommands() {
+        Move commands = new CommandMove(settings.workload(), settings.clients()).allow(Integer.MAX_VALUE);
+        List<Entry> entries = new ArrayList<>(plan);
+        for (Entry fault : plan) {
+            for (int left = rng.nextInt(MAX_COMMANDS + 1); left > 0; left--) {
+                long distance = TimeUnit.MILLISECONDS.toNanos((long) COMMAND_MILLIS.next(rng));
+                entries.add(new Entry(Math.max(0, fault.nanos() + (rng.chance(BEFORE) ? -distance : distance)), commands));
+            }
+        }
+        entries.sort(Comparator.comparingLong(Entry::nanos));
+        plan.clear();
+        plan.addAll(entries);
     }
 
     /**
@@ -154,7 +177,8 @@ public final class FewFaults {
         while (atOnce.isEmpty() && !plan.isEmpty() && readyNanos + plan.peek().nanos() < world.time().nextNanos()) {
             Entry entry = plan.remove();
             at = Math.max(at, readyNanos + entry.nanos());
-            atOnce.addAll(entry.move() == null ? repair(world) : begin(entry.move(), world));
+            atOnce.addAll(entry.move() == null ? repair(world)
+                    : entry.move() instanceof CommandMove ? command(entry.move(), world) : begin(entry.move(), world));
         }
         if (atOnce.isEmpty()) {
             return null;
@@ -163,6 +187,11 @@ public final class FewFaults {
         return world.time().nextNanos() <= at
                 ? world.time().next()
                 : new Intervention(at - World.EPOCH_NANOS, atOnce.remove());
+    }
+
+    private List<ExternalAction> command(Move commands, World world) {
+        int count = commands.count(world);
+        return Stream.ofNullable(count == 0 ? null : (ExternalAction) commands.at(world, rng.nextInt(count), rng)).toList();
     }
 
     /** Begins a fault. If a special form of it is not possible, such as a loss of power, begins its plain form. */

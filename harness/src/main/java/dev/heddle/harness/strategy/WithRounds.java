@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 /**
  * Runs several rounds of commands and faults in one execution in simulated time, so that a costly start is used well.
  *
- * <p>Each round has its own strategy, which ends with a fair end. The next round waits for the whole time of that fair
- * end, even if the properties hold sooner: they may not notice that the system still recovers. It also means that the
- * times of a round stay valid if the minimizer changes an earlier round.
+ * <p>Each round has its own strategy, which ends with a fair end. The next round begins when the properties hold,
+ * but not before a time to recover has passed, because they may not notice that the system still recovers.
  */
 public final class WithRounds implements Strategy {
     /** The time for the last probes and queries of a fair end to arrive. */
@@ -29,12 +28,13 @@ public final class WithRounds implements Strategy {
     private final BiFunction<Integer, FuzzSettings, Strategy> strategies;
     private int round;
     private Strategy current;
+    private long recoveredNanos;
     private long nextRoundNanos;
     /** The limit of deliveries while the next round is awaited, or 0 at other times. */
     private long lastDelivery;
 
     /**
-     * @param recovery the time without faults between two rounds; at least the length of a fair end
+     * @param recovery the shortest time without faults between two rounds
      * @param strategies creates the strategy of a round from its number, which begins at 0, and its settings
      */
     public WithRounds(Limits limits, Duration recovery, FuzzSettings settings,
@@ -66,14 +66,15 @@ public final class WithRounds implements Strategy {
         Action action = current.choose(world);
         if (!isLast() && action instanceof Intervention timed && timed.action() instanceof Settle) {
             world.fairEnd().continueAfterwards();
-            long earliest = timed.nanos() + recoveryNanos + MARGIN_NANOS;
-            nextRoundNanos = World.EPOCH_NANOS + SimulatedTime.roundest(earliest, earliest + MARGIN_NANOS);
+            recoveredNanos = timed.nanos() + recoveryNanos;
         }
         return action;
     }
 
     private Action betweenRounds(World world) {
         if (lastDelivery == 0) {
+            long earliest = Math.max(recoveredNanos, world.nowNanos() - World.EPOCH_NANOS) + MARGIN_NANOS;
+            nextRoundNanos = World.EPOCH_NANOS + SimulatedTime.roundest(earliest, earliest + MARGIN_NANOS);
             lastDelivery = world.deliveries()
                     + Math.max(limits.deliveries(), Limits.ofTime(Duration.ofNanos(recoveryNanos)).deliveries());
         }
