@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 
-/** A method that is marked as a {@link Program}. */
+/** A method that is marked as a {@link Allows}. */
 public record ProgramMethod(Method method) {
     /** Returns the program with a {@link #name} from a package. */
     public static ProgramMethod named(String packageName, String name) {
@@ -18,7 +18,7 @@ public record ProgramMethod(Method method) {
         try {
             Class<?> type = Class.forName(className, false, ProgramMethod.class.getClassLoader());
             return List.of(type.getDeclaredMethods()).stream()
-                    .filter(method -> method.isAnnotationPresent(Program.class)).map(ProgramMethod::new).toList();
+                    .filter(method -> method.isAnnotationPresent(Allows.class)).map(ProgramMethod::new).toList();
         } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException("unknown class of programs '" + className + "'", e);
         }
@@ -38,8 +38,8 @@ public record ProgramMethod(Method method) {
         return method.getDeclaringClass().getSimpleName();
     }
 
-    public Program declaration() {
-        return method.getAnnotation(Program.class);
+    public Allows declaration() {
+        return method.getAnnotation(Allows.class);
     }
 
     /** Returns the outcomes that the real runtime allows. */

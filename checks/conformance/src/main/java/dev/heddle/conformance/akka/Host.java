@@ -13,7 +13,7 @@ import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -47,7 +47,7 @@ public record Host(ActorSystem system, int number, List<Address> addresses) {
             """;
 
     /** Returns the settings of a program that are equal on the real runtime and in Heddle. */
-    static Config config(Program program) {
+    static Config config(Allows program) {
         return ConfigFactory.parseString(program.config())
                 .withFallback(ConfigFactory.parseString(program.nodes() > 1 ? CLUSTER : ""))
                 .withFallback(ConfigFactory.parseString(ALL));

@@ -22,7 +22,7 @@ import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.pattern.Patterns;
 import akka.pattern.StatusReply;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -38,23 +38,23 @@ final class ClassicActors {
 
     private ClassicActors() {}
 
-    @Program("hello")
+    @Allows("hello")
     static Object ask(Host host) throws Exception {
         return await(Patterns.ask(host.actor(echo()), "hello", PATIENCE));
     }
 
-    @Program("AskTimeoutException")
+    @Allows("AskTimeoutException")
     static Object askTimeout(Host host) throws Exception {
         return valueOrFailure(Patterns.ask(host.actor(Props.empty()), "hello", SHORT));
     }
 
-    @Program("ErrorMessage")
+    @Allows("ErrorMessage")
     static Object askWithStatus(Host host) throws Exception {
         ActorRef refuser = host.actor((context, message) -> reply(context, StatusReply.error("no")));
         return valueOrFailure(Patterns.askWithStatus(refuser, "hello", PATIENCE));
     }
 
-    @Program("computed")
+    @Allows("computed")
     static Object pipe(Host host) throws Exception {
         return answer(host.actor((context, message) -> {
             var result = CompletableFuture.supplyAsync(() -> "computed", context.getDispatcher());
@@ -62,13 +62,13 @@ final class ClassicActors {
         }), "compute");
     }
 
-    @Program("hello")
+    @Allows("hello")
     static Object forward(Host host) throws Exception {
         ActorRef echo = host.actor(echo());
         return answer(host.actor((context, message) -> echo.forward(message, context)), "hello");
     }
 
-    @Program("a b")
+    @Allows("a b")
     static Object selectionWithWildcard(Host host) throws Exception {
         Events events = new Events();
         List.of("a", "b").forEach(name -> host.actor("worker-" + name, (context, message) -> events.add(name)));
@@ -76,7 +76,7 @@ final class ClassicActors {
         return events.sorted(2);
     }
 
-    @Program("true false")
+    @Allows("true false")
     static Object identify(Host host) throws Exception {
         host.greeter("present");
         Events events = new Events();
@@ -98,7 +98,7 @@ final class ClassicActors {
         }
     }
 
-    @Program("served")
+    @Allows("served")
     static Object stashAndBecome(Host host) throws Exception {
         ActorRef gate = host.actor(Props.create(Gate.class, Gate::new));
         CompletionStage<Object> answer = Patterns.ask(gate, "request", PATIENCE);
@@ -121,7 +121,7 @@ final class ClassicActors {
         }
     }
 
-    @Program("open locked")
+    @Allows("open locked")
     static Object finiteStateMachine(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(Props.create(Turnstile.class, () -> new Turnstile(events))), "coin");
@@ -142,14 +142,14 @@ final class ClassicActors {
         }
     }
 
-    @Program("tick tick tick")
+    @Allows("tick tick tick")
     static Object timers(Host host) throws Exception {
         Events events = new Events();
         host.actor(Props.create(Ticker.class, () -> new Ticker(events)));
         return events.inOrder(3);
     }
 
-    @Program("ReceiveTimeout")
+    @Allows("ReceiveTimeout")
     static Object receiveTimeout(Host host) throws Exception {
         Events events = new Events();
         host.actor(setup(context -> {
@@ -159,7 +159,7 @@ final class ClassicActors {
         return events.next();
     }
 
-    @Program("terminated")
+    @Allows("terminated")
     static Object watch(Host host) throws Exception {
         Events events = new Events();
         ActorRef watched = host.actor(Props.empty());
@@ -171,12 +171,12 @@ final class ClassicActors {
         return events.next();
     }
 
-    @Program("true")
+    @Allows("true")
     static Object gracefulStop(Host host) throws Exception {
         return await(Patterns.gracefulStop(host.actor(Props.empty()), PATIENCE));
     }
 
-    @Program("news")
+    @Allows("news")
     static Object eventStream(Host host) throws Exception {
         Events events = new Events();
         host.system().getEventStream().subscribe(host.actor(events.recorder()), String.class);
@@ -184,7 +184,7 @@ final class ClassicActors {
         return events.next();
     }
 
-    @Program("too late")
+    @Allows("too late")
     static Object deadLetters(Host host) throws Exception {
         Events events = new Events();
         ActorRef stopped = host.actor(Props.empty());
@@ -194,7 +194,7 @@ final class ClassicActors {
         return ((DeadLetter) events.next()).message();
     }
 
-    @Program(value = "unbind drain terminated", needsOwnSystem = true)
+    @Allows(value = "unbind drain terminated", needsOwnSystem = true)
     static Object coordinatedShutdown(Host host) throws Exception {
         Events events = new Events();
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(host.system());

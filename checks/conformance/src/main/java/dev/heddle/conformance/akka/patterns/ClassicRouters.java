@@ -16,7 +16,7 @@ import akka.routing.RoundRobinGroup;
 import akka.routing.RoundRobinPool;
 import akka.routing.ScatterGatherFirstCompletedPool;
 import akka.routing.TailChoppingGroup;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -42,42 +42,42 @@ final class ClassicRouters {
         return names.size();
     }
 
-    @Program("3")
+    @Allows("3")
     static Object roundRobinPool(Host host) throws Exception {
         return routeesUsed(host.actor(new RoundRobinPool(3).props(routee())), 1, 2, 3, 4);
     }
 
-    @Program(value = "2", config = "akka { actor.deployment./pool { router = round-robin-pool, nr-of-instances = 2 } }")
+    @Allows(value = "2", config = "akka { actor.deployment./pool { router = round-robin-pool, nr-of-instances = 2 } }")
     static Object poolFromConfig(Host host) throws Exception {
         return routeesUsed(host.system().actorOf(FromConfig.getInstance().props(routee()), "pool"), 1, 2, 3);
     }
 
-    @Program("2")
+    @Allows("2")
     static Object roundRobinGroup(Host host) throws Exception {
         host.system().actorOf(routee(), "a");
         host.system().actorOf(routee(), "b");
         return routeesUsed(host.actor(new RoundRobinGroup(List.of("/user/a", "/user/b")).props()), 1, 2, 3);
     }
 
-    @Program("1")
+    @Allows("1")
     static Object consistentHashing(Host host) throws Exception {
         ActorRef router = host.actor(new ConsistentHashingPool(3).withHashMapper(message -> "key").props(routee()));
         return routeesUsed(router, 1, 2, 3);
     }
 
-    @Program("news news news")
+    @Allows("news news news")
     static Object broadcast(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(new BroadcastPool(3).props(events.recorder())), "news");
         return events.inOrder(3);
     }
 
-    @Program("hello")
+    @Allows("hello")
     static Object scatterGather(Host host) throws Exception {
         return answer(host.actor(new ScatterGatherFirstCompletedPool(3, PATIENCE).props(echo())), "hello");
     }
 
-    @Program("talker")
+    @Allows("talker")
     static Object tailChopping(Host host) throws Exception {
         host.system().actorOf(Props.empty(), "silent");
         host.system().actorOf(routee(), "talker");

@@ -40,7 +40,7 @@ import akka.routing.GetRoutees;
 import akka.routing.RoundRobinGroup;
 import akka.routing.RoundRobinPool;
 import akka.routing.Routees;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class ClusterTools {
 
     private ClusterTools() {}
 
-    @Program(value = "[n1] [n2]", nodes = 2)
+    @Allows(value = "[n1] [n2]", nodes = 2)
     static Object memberEvents(Host host) throws Exception {
         Events events = new Events();
         ActorRef listener = host.actor((context, up) -> events.add(
@@ -72,7 +72,7 @@ final class ClusterTools {
         return host.number() == 2;
     }
 
-    @Program(value = "Exiting", nodes = 2)
+    @Allows(value = "Exiting", nodes = 2)
     static Object coordinatedShutdownLeaves(Host host) throws Exception {
         if (leavesOnRequest(host)) {
             return null;
@@ -84,7 +84,7 @@ final class ClusterTools {
         return ((MemberRemoved) events.next()).previousStatus();
     }
 
-    @Program(value = "terminated", nodes = 2)
+    @Allows(value = "terminated", nodes = 2)
     static Object watchLeavingNode(Host host) throws Exception {
         if (leavesOnRequest(host)) {
             return null;
@@ -104,7 +104,7 @@ final class ClusterTools {
         return router;
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object clusterAwareGroup(Host host) throws Exception {
         host.greeter("greeter");
         if (host.number() == 2) {
@@ -116,7 +116,7 @@ final class ClusterTools {
         return answer(withRoutee(host.actor(group.props())), "hello");
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object clusterAwarePool(Host host) throws Exception {
         if (host.number() == 2) {
             return null;
@@ -126,7 +126,7 @@ final class ClusterTools {
         return RemoteActors.locate(host, withRoutee(host.actor(pool.props(Props.create(RemoteActors.Locator.class)))));
     }
 
-    @Program(value = "news", nodes = 2)
+    @Allows(value = "news", nodes = 2)
     static Object publishAndSubscribe(Host host) throws Exception {
         ActorRef mediator = DistributedPubSub.get(host.system()).mediator();
         if (host.number() == 2) {
@@ -138,7 +138,7 @@ final class ClusterTools {
         return events.next();
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object sendByMediator(Host host) throws Exception {
         ActorRef mediator = DistributedPubSub.get(host.system()).mediator();
         if (host.number() == 2) {
@@ -157,14 +157,14 @@ final class ClusterTools {
                 ClusterSingletonProxy.props("/user/manager", ClusterSingletonProxySettings.create(host.system())));
     }
 
-    @Program(value = "n1", nodes = 2)
+    @Allows(value = "n1", nodes = 2)
     static Object singleton(Host host) throws Exception {
         ActorRef proxy = singletonProxy(host);
         return host.number() == 1 ? null : answer(proxy, "hello");
     }
 
     /** A message can get lost while the singleton moves, so the second node asks until it is the one that answers. */
-    @Program(value = "n1 n2", nodes = 2)
+    @Allows(value = "n1 n2", nodes = 2)
     static Object singletonHandOver(Host host) throws Exception {
         ActorRef proxy = singletonProxy(host);
         if (host.number() == 1) {
@@ -177,7 +177,7 @@ final class ClusterTools {
         return before + " " + answer(proxy, "hello");
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object sharding(Host host) throws Exception {
         var byMessage = new ShardRegion.HashCodeMessageExtractor(10) {
             @Override
@@ -191,7 +191,7 @@ final class ClusterTools {
         return host.number() == 2 ? null : answer(region, "entity");
     }
 
-    @Program(value = "1", nodes = 2)
+    @Allows(value = "1", nodes = 2)
     static Object distributedDataByGossip(Host host) throws Exception {
         DistributedData data = DistributedData.get(host.system());
         if (host.number() == 2) {

@@ -18,7 +18,7 @@ import akka.pattern.BackoffOpts;
 import akka.pattern.BackoffSupervisor;
 import akka.pattern.CircuitBreaker;
 import akka.pattern.Patterns;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -48,7 +48,7 @@ final class FaultTolerance {
         });
     }
 
-    @Program(value = "1", throwsOnPurpose = true)
+    @Allows(value = "1", throwsOnPurpose = true)
     static Object restart(Host host) throws Exception {
         ActorRef counter = host.actor(counter(new Events()));
         tell(counter, "fail");
@@ -69,14 +69,14 @@ final class FaultTolerance {
         }
     }
 
-    @Program(value = "2", throwsOnPurpose = true)
+    @Allows(value = "2", throwsOnPurpose = true)
     static Object resume(Host host) throws Exception {
         ActorRef parent = host.actor(Props.create(Resumer.class, Resumer::new));
         tell(parent, "fail");
         return answer(parent, "count");
     }
 
-    @Program(value = "started started", throwsOnPurpose = true)
+    @Allows(value = "started started", throwsOnPurpose = true)
     static Object backoffSupervision(Host host) throws Exception {
         Events starts = new Events();
         var options = BackoffOpts.onFailure(counter(starts), "counter", SHORT, SHORT, 0.2);
@@ -88,7 +88,7 @@ final class FaultTolerance {
         return CompletableFuture.failedFuture(new IllegalStateException("on purpose"));
     }
 
-    @Program("3")
+    @Allows("3")
     static Object retry(Host host) throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         Callable<CompletionStage<Object>> attempt =
@@ -96,12 +96,12 @@ final class FaultTolerance {
         return await(Patterns.retry(attempt, 5, SHORT, host.system()));
     }
 
-    @Program("later")
+    @Allows("later")
     static Object after(Host host) throws Exception {
         return await(Patterns.after(SHORT, host.system(), () -> CompletableFuture.completedFuture("later")));
     }
 
-    @Program("open half-open closed")
+    @Allows("open half-open closed")
     static Object circuitBreaker(Host host) throws Exception {
         Events events = new Events();
         ActorSystem system = host.system();

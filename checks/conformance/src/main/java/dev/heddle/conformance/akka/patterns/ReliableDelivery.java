@@ -14,7 +14,7 @@ import akka.cluster.sharding.typed.delivery.ShardingProducerController;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.Iterator;
@@ -62,12 +62,12 @@ final class ReliableDelivery {
         return events.inOrder(3);
     }
 
-    @Program("a b c")
+    @Allows("a b c")
     static Object pointToPoint(Host host) throws Exception {
         return consume(host, startProducer(host));
     }
 
-    @Program(value = "a b c", nodes = 2)
+    @Allows(value = "a b c", nodes = 2)
     static Object pointToPointAcrossNodes(Host host) throws Exception {
         if (host.number() == 2) {
             startProducer(host);
@@ -76,7 +76,7 @@ final class ReliableDelivery {
         return consume(host, Adapter.toTyped(host.find(2, "producer")));
     }
 
-    @Program(value = "a b c", nodes = 2)
+    @Allows(value = "a b c", nodes = 2)
     static Object workPulling(Host host) throws Exception {
         ServiceKey<ConsumerController.Command<String>> key =
                 ServiceKey.create(ConsumerController.serviceKeyClass(), "workers");
@@ -92,7 +92,7 @@ final class ReliableDelivery {
     }
 
     /** The entity runs on the first node, and the producer on the second. */
-    @Program(value = "a b c", nodes = 2)
+    @Allows(value = "a b c", nodes = 2)
     static Object sharding(Host host) throws Exception {
         Events events = new Events();
         EntityTypeKey<ConsumerController.SequencedMessage<String>> key =

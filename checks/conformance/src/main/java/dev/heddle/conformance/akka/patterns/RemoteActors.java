@@ -27,7 +27,7 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.StreamRefs;
 import akka.util.Timeout;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.Reactions;
@@ -51,35 +51,35 @@ final class RemoteActors {
         return server(host, (context, message) -> reply(context, host.name()));
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object ask(Host host) throws Exception {
         ActorRef greeter = greeter(host);
         return greeter == null ? null : answer(greeter, "hello");
     }
 
-    @Program(value = "n2", nodes = 2, config = "akka { actor.provider = remote }")
+    @Allows(value = "n2", nodes = 2, config = "akka { actor.provider = remote }")
     static Object askWithoutCluster(Host host) throws Exception {
         return ask(host);
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object askSelection(Host host) throws Exception {
         return greeter(host) == null ? null : await(Patterns.ask(host.select(2, "server"), "hello", PATIENCE));
     }
 
-    @Program(value = "ActorNotFound", nodes = 2)
+    @Allows(value = "ActorNotFound", nodes = 2)
     static Object resolveAbsentActor(Host host) throws Exception {
         return greeter(host) == null ? null : valueOrFailure(host.select(2, "absent").resolveOne(PATIENCE));
     }
 
-    @Program(value = "IllegalStateException", nodes = 2)
+    @Allows(value = "IllegalStateException", nodes = 2)
     static Object askAndFail(Host host) throws Exception {
         ActorRef refuser =
                 server(host, (context, message) -> reply(context, new Status.Failure(new IllegalStateException())));
         return refuser == null ? null : valueOrFailure(Patterns.ask(refuser, "hello", PATIENCE));
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object tellAndReply(Host host) throws Exception {
         ActorRef greeter = greeter(host);
         if (greeter == null) {
@@ -90,7 +90,7 @@ final class RemoteActors {
         return events.next();
     }
 
-    @Program(value = "computed", nodes = 2)
+    @Allows(value = "computed", nodes = 2)
     static Object pipe(Host host) throws Exception {
         ActorRef computer = server(host, (context, message) -> {
             var result = CompletableFuture.supplyAsync(() -> "computed", context.getDispatcher());
@@ -100,7 +100,7 @@ final class RemoteActors {
     }
 
     /** The third node answers the first, which has never sent it a message of the program. */
-    @Program(value = "n3", nodes = 3)
+    @Allows(value = "n3", nodes = 3)
     static Object forward(Host host) throws Exception {
         if (host.number() == 3) {
             host.greeter("greeter");
@@ -111,7 +111,7 @@ final class RemoteActors {
         return host.number() == 1 ? answer(host.find(2, "relay"), "hello") : null;
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object typedAsk(Host host) throws Exception {
         if (host.number() == 2) {
             host.spawn("greeter", Greet.greeter(host));
@@ -120,7 +120,7 @@ final class RemoteActors {
         return Greet.ask(host, Adapter.toTyped(host.find(2, "greeter")));
     }
 
-    @Program(value = "adapted n2", nodes = 2)
+    @Allows(value = "adapted n2", nodes = 2)
     static Object typedMessageAdapter(Host host) throws Exception {
         if (host.number() == 2) {
             host.spawn("greeter", Greet.greeter(host));
@@ -133,7 +133,7 @@ final class RemoteActors {
         return events.next();
     }
 
-    @Program(value = "last terminated", nodes = 2)
+    @Allows(value = "last terminated", nodes = 2)
     static Object watch(Host host) throws Exception {
         ActorRef watched = server(host, (context, message) -> {
             reply(context, "last");
@@ -151,7 +151,7 @@ final class RemoteActors {
         return events.inOrder(2);
     }
 
-    @Program(value = "true", nodes = 2)
+    @Allows(value = "true", nodes = 2)
     static Object gracefulStop(Host host) throws Exception {
         ActorRef greeter = greeter(host);
         host.awaitCluster();
@@ -172,27 +172,27 @@ final class RemoteActors {
         return "n" + (host.addresses().indexOf(answer(locator, "where")) + 1);
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object deployment(Host host) throws Exception {
         host.awaitCluster();
         Props deployed = Props.create(Locator.class).withDeploy(new Deploy(new RemoteScope(host.address(2))));
         return host.number() == 2 ? null : locate(host, host.actor(deployed));
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object deployedPool(Host host) throws Exception {
         host.awaitCluster();
         var pool = new RemoteRouterConfig(new RoundRobinPool(2), List.of(host.address(2)));
         return host.number() == 2 ? null : locate(host, host.actor(pool.props(Props.create(Locator.class))));
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object group(Host host) throws Exception {
         var group = new RoundRobinGroup(List.of(host.address(2) + "/user/server"));
         return greeter(host) == null ? null : answer(host.actor(group.props()), "hello");
     }
 
-    @Program(value = "[1, 2, 3]", nodes = 2)
+    @Allows(value = "[1, 2, 3]", nodes = 2)
     static Object sourceRef(Host host) throws Exception {
         ActorRef offerer = server(host, (context, message) -> reply(context,
                 Source.range(1, 3).runWith(StreamRefs.sourceRef(), host.system())));
@@ -203,7 +203,7 @@ final class RemoteActors {
         return await(((SourceRef<?>) answer(offerer, "offer")).getSource().runWith(Sink.seq(), host.system()));
     }
 
-    @Program(value = "1 2 3", nodes = 2)
+    @Allows(value = "1 2 3", nodes = 2)
     @SuppressWarnings("unchecked")
     static Object sinkRef(Host host) throws Exception {
         ActorRef sender = server(host, (context, message) -> Source.range(1, 3)
@@ -217,7 +217,7 @@ final class RemoteActors {
         return events.inOrder(3);
     }
 
-    @Program(value = "[n2, n2]", nodes = 2)
+    @Allows(value = "[n2, n2]", nodes = 2)
     static Object askFromStream(Host host) throws Exception {
         ActorRef greeter = greeter(host);
         return greeter == null ? null : await(Source.range(1, 2).ask(greeter, String.class, Timeout.create(PATIENCE))
@@ -225,7 +225,7 @@ final class RemoteActors {
     }
 
     /** The acknowledgements go to a stage of the stream, which is no actor. */
-    @Program(value = "start 1 2 end", nodes = 2)
+    @Allows(value = "start 1 2 end", nodes = 2)
     static Object streamToActorWithBackpressure(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = server(host, (context, message) -> {

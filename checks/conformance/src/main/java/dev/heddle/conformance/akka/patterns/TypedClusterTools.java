@@ -24,7 +24,7 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import akka.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class TypedClusterTools {
 
     private TypedClusterTools() {}
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object receptionist(Host host) throws Exception {
         if (host.number() == 2) {
             Greet.register(host);
@@ -45,7 +45,7 @@ final class TypedClusterTools {
         return Greet.ask(host, Greet.lookUp(host));
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object groupRouter(Host host) throws Exception {
         if (host.number() == 2) {
             Greet.register(host);
@@ -55,7 +55,7 @@ final class TypedClusterTools {
         return Greet.ask(host, host.spawn(Routers.group(Greet.KEY)));
     }
 
-    @Program(value = "news", nodes = 2)
+    @Allows(value = "news", nodes = 2)
     static Object topic(Host host) throws Exception {
         ActorRef<Topic.Command<String>> topic = host.spawn(Topic.create(String.class, "topic"));
         if (host.number() == 2) {
@@ -67,20 +67,20 @@ final class TypedClusterTools {
         return events.next();
     }
 
-    @Program(value = "n1", nodes = 2)
+    @Allows(value = "n1", nodes = 2)
     static Object singleton(Host host) throws Exception {
         var proxy = ClusterSingleton.get(host.typed()).init(SingletonActor.of(Greet.greeter(host), "greeter"));
         return host.number() == 1 ? null : Greet.ask(host, proxy);
     }
 
-    @Program(value = "n2", nodes = 2)
+    @Allows(value = "n2", nodes = 2)
     static Object sharding(Host host) throws Exception {
         ClusterSharding sharding = ClusterSharding.get(host.typed());
         sharding.init(Entity.of(GREETER, entity -> Greet.greeter(host)).withRole("n2"));
         return host.number() == 2 ? null : await(sharding.entityRefFor(GREETER, "entity").ask(Greet::new, PATIENCE));
     }
 
-    @Program(value = "started stopped started", nodes = 2)
+    @Allows(value = "started stopped started", nodes = 2)
     static Object passivation(Host host) throws Exception {
         Events events = new Events();
         var key = EntityTypeKey.create(String.class, "sleeper");
@@ -99,7 +99,7 @@ final class TypedClusterTools {
         return events.inOrder(3);
     }
 
-    @Program(value = "0 1", nodes = 2, config = """
+    @Allows(value = "0 1", nodes = 2, config = """
             akka { cluster.sharded-daemon-process { keep-alive-interval = 200ms, sharding.retry-interval = 200ms } }""")
     static Object shardedDaemonProcess(Host host) throws Exception {
         Events events = new Events();
@@ -110,7 +110,7 @@ final class TypedClusterTools {
     }
 
     /** Each node writes to all nodes, and then the first node reads until it has seen both writes. */
-    @Program(value = "3", nodes = 2)
+    @Allows(value = "3", nodes = 2)
     static Object distributedData(Host host) throws Exception {
         DistributedData data = DistributedData.get(host.typed());
         Scheduler scheduler = host.typed().scheduler();

@@ -17,7 +17,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Routers;
 import akka.actor.typed.pubsub.Topic;
 import akka.pattern.StatusReply;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -40,12 +40,12 @@ final class TypedPatterns {
         });
     }
 
-    @Program("n1")
+    @Allows("n1")
     static Object ask(Host host) throws Exception {
         return Greet.ask(host, host.spawn(Greet.greeter(host)));
     }
 
-    @Program("n1")
+    @Allows("n1")
     static Object askFromActor(Host host) throws Exception {
         Events events = new Events();
         ActorRef<Greet> greeter = host.spawn(Greet.greeter(host));
@@ -54,7 +54,7 @@ final class TypedPatterns {
         return events.next();
     }
 
-    @Program("ErrorMessage")
+    @Allows("ErrorMessage")
     static Object askWithStatus(Host host) throws Exception {
         ActorRef<ActorRef<StatusReply<String>>> refuser = host.spawn(Behaviors.receiveMessage(replyTo -> {
             replyTo.tell(StatusReply.error("no"));
@@ -64,7 +64,7 @@ final class TypedPatterns {
                 refuser, replyTo -> replyTo, PATIENCE, host.typed().scheduler()));
     }
 
-    @Program("adapted n1")
+    @Allows("adapted n1")
     static Object messageAdapter(Host host) throws Exception {
         Events events = new Events();
         ActorRef<Greet> greeter = host.spawn(Greet.greeter(host));
@@ -73,7 +73,7 @@ final class TypedPatterns {
         return events.next();
     }
 
-    @Program("computed")
+    @Allows("computed")
     static Object pipeToSelf(Host host) throws Exception {
         Events events = new Events();
         host.spawn(recorder(events, context -> context.pipeToSelf(
@@ -82,7 +82,7 @@ final class TypedPatterns {
         return events.next();
     }
 
-    @Program("a b c")
+    @Allows("a b c")
     static Object stash(Host host) throws Exception {
         Events events = new Events();
         ActorRef<String> gate = host.spawn(Behaviors.withStash(10, stash -> Behaviors.receiveMessage(message -> {
@@ -96,7 +96,7 @@ final class TypedPatterns {
         return events.inOrder(3);
     }
 
-    @Program("tick tick tick")
+    @Allows("tick tick tick")
     static Object timers(Host host) throws Exception {
         Events events = new Events();
         host.spawn(Behaviors.<String>withTimers(timers -> {
@@ -106,7 +106,7 @@ final class TypedPatterns {
         return events.inOrder(3);
     }
 
-    @Program("terminated")
+    @Allows("terminated")
     static Object watchWith(Host host) throws Exception {
         Events events = new Events();
         host.spawn(recorder(events, context -> {
@@ -133,17 +133,17 @@ final class TypedPatterns {
         return events.inOrder(4);
     }
 
-    @Program(value = "started fail started next", throwsOnPurpose = true)
+    @Allows(value = "started fail started next", throwsOnPurpose = true)
     static Object restart(Host host) throws Exception {
         return failAndGoOn(host, SupervisorStrategy.restart());
     }
 
-    @Program(value = "started fail started next", throwsOnPurpose = true)
+    @Allows(value = "started fail started next", throwsOnPurpose = true)
     static Object restartWithBackoff(Host host) throws Exception {
         return failAndGoOn(host, SupervisorStrategy.restartWithBackoff(SHORT, SHORT, 0.2));
     }
 
-    @Program("n1")
+    @Allows("n1")
     static Object spawnProtocol(Host host) throws Exception {
         CompletionStage<ActorRef<Greet>> spawned = AskPattern.ask(host.spawn(SpawnProtocol.create()),
                 replyTo -> new SpawnProtocol.Spawn<>(Greet.greeter(host), "greeter", Props.empty(), replyTo),
@@ -151,7 +151,7 @@ final class TypedPatterns {
         return Greet.ask(host, await(spawned));
     }
 
-    @Program("$a $b")
+    @Allows("$a $b")
     static Object poolRouter(Host host) throws Exception {
         Events events = new Events();
         ActorRef<String> pool = host.spawn(Routers.pool(2, Behaviors.<String>receive((context, message) -> {
@@ -162,21 +162,21 @@ final class TypedPatterns {
         return events.sorted(2);
     }
 
-    @Program("n1")
+    @Allows("n1")
     static Object groupRouter(Host host) throws Exception {
         Greet.register(host);
         Greet.lookUp(host);
         return Greet.ask(host, host.spawn(Routers.group(Greet.KEY)));
     }
 
-    @Program("n1")
+    @Allows("n1")
     static Object receptionist(Host host) throws Exception {
         Greet.register(host);
         return Greet.ask(host, Greet.lookUp(host));
     }
 
     /** A topic drops messages until it knows the subscriber, so the program publishes until one arrives. */
-    @Program("news")
+    @Allows("news")
     static Object topic(Host host) throws Exception {
         Events events = new Events();
         ActorRef<Topic.Command<String>> topic = host.spawn(Topic.create(String.class, "topic"));
@@ -185,7 +185,7 @@ final class TypedPatterns {
         return events.next();
     }
 
-    @Program("news")
+    @Allows("news")
     static Object eventStream(Host host) throws Exception {
         Events events = new Events();
         host.typed().eventStream().tell(new EventStream.Subscribe<>(String.class, host.spawn(events.typedRecorder())));

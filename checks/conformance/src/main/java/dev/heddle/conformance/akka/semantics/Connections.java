@@ -6,7 +6,7 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.Reactions;
@@ -28,7 +28,7 @@ final class Connections {
     private Connections() {}
 
     /** The server answers after the client has closed its half of the connection. */
-    @Program("3")
+    @Allows("3")
     static Object halfClose(Host host) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK);
                 Socket client = new Socket(LOOPBACK, server.getLocalPort()); Socket accepted = server.accept()) {
@@ -39,7 +39,7 @@ final class Connections {
         }
     }
 
-    @Program("-1")
+    @Allows("-1")
     static Object closeWithUnreadBytes(Host host) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK);
                 Socket client = new Socket(LOOPBACK, server.getLocalPort())) {
@@ -53,7 +53,7 @@ final class Connections {
         }
     }
 
-    @Program("SocketTimeoutException BindException ConnectException")
+    @Allows("SocketTimeoutException BindException ConnectException")
     static Object failures(Host host) throws Exception {
         List<String> failures = new ArrayList<>();
         int port;
@@ -77,7 +77,7 @@ final class Connections {
     }
 
     /** The data do not fit into the buffers of the connection, so both sides have to wait for each other. */
-    @Program(value = "1000000", needsOwnSystem = true)
+    @Allows(value = "1000000", needsOwnSystem = true)
     static Object streamEcho(Host host) throws Exception {
         Tcp tcp = Tcp.get(host.system());
         Tcp.ServerBinding binding = Reactions.await(tcp.bind("127.0.0.1", 0)
@@ -88,7 +88,7 @@ final class Connections {
                 .runFold(0, (sum, bytes) -> sum + bytes.size(), host.system()));
     }
 
-    @Program(value = "small", nodes = 2, throwsOnPurpose = true)
+    @Allows(value = "small", nodes = 2, throwsOnPurpose = true)
     static Object oversizedMessageIsDropped(Host host) throws Exception {
         Events events = new Events();
         if (host.number() == 2) {

@@ -16,7 +16,7 @@ import akka.dispatch.Dispatchers;
 import akka.pattern.Patterns;
 import akka.routing.BalancingPool;
 import akka.testkit.CallingThreadDispatcher;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.Reactions;
@@ -62,41 +62,41 @@ final class DispatcherSizes {
         return result;
     }
 
-    @Program(value = "AskTimeoutException", config = POOL + 2)
+    @Allows(value = "AskTimeoutException", config = POOL + 2)
     static Object allThreadsBlocked(Host host) throws Exception {
         return askBesideBlocked(host, "own", 2, Duration.ofMillis(100));
     }
 
-    @Program(value = "answer", config = POOL + 3)
+    @Allows(value = "answer", config = POOL + 3)
     static Object oneThreadLeft(Host host) throws Exception {
         return askBesideBlocked(host, "own", 2, PATIENCE);
     }
 
     /** The default dispatcher has at least eight threads. */
-    @Program("answer")
+    @Allows("answer")
     static Object defaultDispatcher(Host host) throws Exception {
         return askBesideBlocked(host, Dispatchers.DefaultDispatcherId(), 4, PATIENCE);
     }
 
     /** The dispatcher for blocking work has 16 threads. */
-    @Program("AskTimeoutException")
+    @Allows("AskTimeoutException")
     static Object blockingDispatcher(Host host) throws Exception {
         return askBesideBlocked(host, Dispatchers.DefaultBlockingDispatcherId(), 16, Duration.ofMillis(100));
     }
 
-    @Program(value = "answer", config = PINNED)
+    @Allows(value = "answer", config = PINNED)
     static Object pinnedActorsHaveOwnThreads(Host host) throws Exception {
         return askBesideBlocked(host, "own", 3, PATIENCE);
     }
 
     /** A fork-join pool does not add a thread for one that waits for a latch. */
-    @Program(value = "AskTimeoutException", config = FORK_JOIN_OF_ONE)
+    @Allows(value = "AskTimeoutException", config = FORK_JOIN_OF_ONE)
     static Object forkJoinBlocked(Host host) throws Exception {
         return askBesideBlocked(host, "own", 1, Duration.ofMillis(100));
     }
 
     /** Scala's {@code Await} tells a fork-join pool that it blocks, and the pool adds a thread. */
-    @Program(value = "answer", config = FORK_JOIN_OF_ONE)
+    @Allows(value = "answer", config = FORK_JOIN_OF_ONE)
     static Object forkJoinWithAwait(Host host) throws Exception {
         ActorRef echo = host.actor(echo().withDispatcher("own"));
         return answer(onOwn(host, (context, message) -> reply(context, Await.result(
@@ -105,7 +105,7 @@ final class DispatcherSizes {
     }
 
     /** A task waits for a second task, which needs the only thread. */
-    @Program(value = "TimeoutException", config = POOL + 1)
+    @Allows(value = "TimeoutException", config = POOL + 1)
     static Object taskWaitsForOwnPool(Host host) throws Exception {
         Executor pool = host.system().dispatchers().lookup("own");
         return await(CompletableFuture.supplyAsync(() -> {
@@ -129,17 +129,17 @@ final class DispatcherSizes {
         return events.inOrder(4);
     }
 
-    @Program(value = "begin end begin end", config = POOL + 1)
+    @Allows(value = "begin end begin end", config = POOL + 1)
     static Object oneThreadNeverOverlaps(Host host) throws Exception {
         return handlersOfTwoActors(host);
     }
 
-    @Program(value = {"begin begin end end", "begin end begin end"}, config = POOL + 2)
+    @Allows(value = {"begin begin end end", "begin end begin end"}, config = POOL + 2)
     static Object twoThreadsOverlap(Host host) throws Exception {
         return handlersOfTwoActors(host);
     }
 
-    @Program("begin end begin end")
+    @Allows("begin end begin end")
     static Object oneActorNeverOverlaps(Host host) throws Exception {
         Events events = new Events();
         ActorRef sleeper = host.actor((context, message) -> {
@@ -161,17 +161,17 @@ final class DispatcherSizes {
         return events.inOrder(4);
     }
 
-    @Program(value = "a b a b", config = POOL + "1, own.throughput = 1")
+    @Allows(value = "a b a b", config = POOL + "1, own.throughput = 1")
     static Object throughputOfOne(Host host) throws Exception {
         return twoFullMailboxes(host);
     }
 
-    @Program(value = "a a b b", config = POOL + "1, own.throughput = 5")
+    @Allows(value = "a a b b", config = POOL + "1, own.throughput = 5")
     static Object throughputOfFive(Host host) throws Exception {
         return twoFullMailboxes(host);
     }
 
-    @Program("handled returned")
+    @Allows("handled returned")
     static Object callingThread(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor((context, message) -> {
@@ -182,7 +182,7 @@ final class DispatcherSizes {
     }
 
     /** The routees share one mailbox, so no message waits for a routee that is blocked. */
-    @Program("1 2 3")
+    @Allows("1 2 3")
     static Object balancingPool(Host host) throws Exception {
         Events events = new Events();
         CountDownLatch release = new CountDownLatch(1);
@@ -210,12 +210,12 @@ final class DispatcherSizes {
         return answer(actor, "second");
     }
 
-    @Program({"kept", "lost"})
+    @Allows({"kept", "lost"})
     static Object actorChangesThread(Host host) throws Exception {
         return threadLocalOfActor(host, Dispatchers.DefaultDispatcherId());
     }
 
-    @Program(value = "kept", config = PINNED)
+    @Allows(value = "kept", config = PINNED)
     static Object pinnedActorKeepsThread(Host host) throws Exception {
         return threadLocalOfActor(host, "own");
     }

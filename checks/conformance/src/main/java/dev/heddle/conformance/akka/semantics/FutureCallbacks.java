@@ -8,7 +8,7 @@ import static dev.heddle.conformance.akka.semantics.Races.notBefore;
 
 import akka.actor.ActorRef;
 import akka.actor.Props;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.List;
@@ -32,7 +32,7 @@ final class FutureCallbacks {
         }, host.system().getDispatcher());
     }
 
-    @Program("1 2 3")
+    @Allows("1 2 3")
     static Object chainKeepsOrder(Host host) throws Exception {
         Events events = new Events();
         Executor dispatcher = host.system().getDispatcher();
@@ -42,7 +42,7 @@ final class FutureCallbacks {
         return events.inOrder(3);
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object twoCallbacks(Host host) throws Exception {
         Events events = new Events();
         CompletableFuture<String> future = new CompletableFuture<>();
@@ -53,7 +53,7 @@ final class FutureCallbacks {
     }
 
     /** A callback runs on the thread that adds it if the future is already complete. */
-    @Program({"caller", "completer"})
+    @Allows({"caller", "completer"})
     static Object threadOfCallback(Host host) throws Exception {
         Thread caller = Thread.currentThread();
         Events events = new Events();
@@ -63,12 +63,12 @@ final class FutureCallbacks {
         return events.next();
     }
 
-    @Program({"a", "b"})
+    @Allows({"a", "b"})
     static Object firstOfTwo(Host host) throws Exception {
         return await(CompletableFuture.anyOf(computed(host, "a"), computed(host, "b")));
     }
 
-    @Program({"cancelled", "done"})
+    @Allows({"cancelled", "done"})
     static Object cancelOrComplete(Host host) throws Exception {
         CompletableFuture<String> future = computed(host, "done");
         compute();
@@ -76,7 +76,7 @@ final class FutureCallbacks {
     }
 
     /** A callback that asks for the sender gets the right one only while the handler still runs. */
-    @Program(value = {"right", "wrong"}, racesOnPurpose = true)
+    @Allows(value = {"right", "wrong"}, racesOnPurpose = true)
     static Object senderInCallback(Host host) throws Exception {
         Events events = new Events();
         host.actor((context, message) -> {
@@ -87,14 +87,14 @@ final class FutureCallbacks {
         return events.next();
     }
 
-    @Program("TimeoutException on time")
+    @Allows("TimeoutException on time")
     static Object orTimeout(Host host) throws Exception {
         long startNanos = System.nanoTime();
         Object failure = valueOrFailure(new CompletableFuture<>().orTimeout(30, TimeUnit.MILLISECONDS));
         return failure + " " + notBefore(30, startNanos);
     }
 
-    @Program({"default", "value"})
+    @Allows({"default", "value"})
     static Object completeOnTimeout(Host host) throws Exception {
         CompletableFuture<String> future =
                 new CompletableFuture<String>().completeOnTimeout("default", 10, TimeUnit.MILLISECONDS);
@@ -103,14 +103,14 @@ final class FutureCallbacks {
         return future.join();
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object delayedExecutor(Host host) throws Exception {
         long startNanos = System.nanoTime();
         return await(CompletableFuture.supplyAsync(
                 () -> notBefore(30, startNanos), CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS)));
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object defaultExecutor(Host host) throws Exception {
         Events events = new Events();
         for (String name : List.of("a", "b")) {
@@ -122,14 +122,14 @@ final class FutureCallbacks {
         return events.inOrder(2);
     }
 
-    @Program("42")
+    @Allows("42")
     static Object scalaGlobalContext(Host host) throws Exception {
         ExecutionContext global = ExecutionContext.global();
         return Await.result(scala.concurrent.Future.apply(() -> 21, global).map(half -> 2 * half, global),
                 SCALA_PATIENCE);
     }
 
-    @Program({"caller future", "future caller"})
+    @Allows({"caller future", "future caller"})
     static Object scalaFutureOrCaller(Host host) throws Exception {
         Events events = new Events();
         ExecutionContext.global().execute(() -> events.add("future"));

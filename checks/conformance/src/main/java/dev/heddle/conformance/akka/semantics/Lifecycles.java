@@ -20,7 +20,7 @@ import akka.actor.SupervisorStrategy;
 import akka.actor.typed.eventstream.EventStream;
 import akka.japi.pf.DeciderBuilder;
 import akka.pattern.Patterns;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 
@@ -72,7 +72,7 @@ final class Lifecycles {
         }
     }
 
-    @Program("taken")
+    @Allows("taken")
     static Object nameInSameHandler(Host host) throws Exception {
         return answer(host.actor((context, message) -> {
             context.stop(context.actorOf(Props.empty(), "child"));
@@ -80,7 +80,7 @@ final class Lifecycles {
         }), "go");
     }
 
-    @Program({"free", "taken"})
+    @Allows({"free", "taken"})
     static Object nameAtNextMessage(Host host) throws Exception {
         return answer(host.actor(setup(context -> {
             context.stop(context.actorOf(Props.empty(), "child"));
@@ -89,7 +89,7 @@ final class Lifecycles {
         })), "go");
     }
 
-    @Program("free")
+    @Allows("free")
     static Object nameAfterTerminated(Host host) throws Exception {
         Events events = new Events();
         host.actor(setup(context -> {
@@ -106,7 +106,7 @@ final class Lifecycles {
         });
     }
 
-    @Program({"message started", "started message"})
+    @Allows({"message started", "started message"})
     static Object childStartOrNextMessage(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(setup(context -> {
@@ -116,7 +116,7 @@ final class Lifecycles {
         return events.inOrder(2);
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object orderOfStarts(Host host) throws Exception {
         Events events = new Events();
         host.actor(setup(context -> {
@@ -128,7 +128,7 @@ final class Lifecycles {
     }
 
     /** An actor that subscribes at its start can miss an event that is published after {@code actorOf}. */
-    @Program({"news", "nothing"})
+    @Allows({"news", "nothing"})
     static Object subscriptionAtStart(Host host) throws Exception {
         Events events = new Events();
         ActorRef listener = host.actor(setup(context -> {
@@ -142,7 +142,7 @@ final class Lifecycles {
     }
 
     /** The typed event stream is an actor, so a subscription is not yet in effect when {@code tell} returns. */
-    @Program({"news", "nothing"})
+    @Allows({"news", "nothing"})
     static Object typedSubscription(Host host) throws Exception {
         Events events = new Events();
         var listener = host.spawn(events.<String>typedRecorder());
@@ -153,7 +153,7 @@ final class Lifecycles {
         return events.next();
     }
 
-    @Program({"a-stopped", "work"})
+    @Allows({"a-stopped", "work"})
     static Object stopOvertakesMessage(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor((context, message) -> {
@@ -165,14 +165,14 @@ final class Lifecycles {
         return events.next();
     }
 
-    @Program("1 2 a-stopped")
+    @Allows("1 2 a-stopped")
     static Object poisonPillWaitsItsTurn(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(Reporter.props(events, "a")), 1, 2, PoisonPill.getInstance(), 3);
         return events.inOrder(3);
     }
 
-    @Program({"a-stopped b-stopped parent-stopped", "b-stopped a-stopped parent-stopped"})
+    @Allows({"a-stopped b-stopped parent-stopped", "b-stopped a-stopped parent-stopped"})
     static Object childrenStopBeforeParent(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(Reporter.props(events, "parent")),
@@ -180,7 +180,7 @@ final class Lifecycles {
         return events.inOrder(3);
     }
 
-    @Program("last terminated")
+    @Allows("last terminated")
     static Object terminatedAfterLastMessage(Host host) throws Exception {
         Events events = new Events();
         ActorRef watched = host.actor((context, message) -> {
@@ -194,7 +194,7 @@ final class Lifecycles {
         return events.inOrder(2);
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object orderOfTerminations(Host host) throws Exception {
         Events events = new Events();
         host.actor(setup(context -> {
@@ -206,7 +206,7 @@ final class Lifecycles {
     }
 
     /** The second watch ends later than the first one, which must stay silent although its actor had stopped. */
-    @Program("second")
+    @Allows("second")
     static Object unwatchDiscardsTerminated(Host host) throws Exception {
         Events events = new Events();
         ActorRef stopped = host.actor(Props.empty());
@@ -219,7 +219,7 @@ final class Lifecycles {
         return events.next();
     }
 
-    @Program(value = "1 a-stopped a-restarted 2", throwsOnPurpose = true)
+    @Allows(value = "1 a-stopped a-restarted 2", throwsOnPurpose = true)
     static Object restartKeepsMailbox(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(Reporter.props(events, "a")), 1, "fail", 2);
@@ -247,7 +247,7 @@ final class Lifecycles {
     }
 
     /** The restart of a sibling can overtake a message that was sent before the failure. */
-    @Program(value = {"sibling-stopped", "work"}, throwsOnPurpose = true)
+    @Allows(value = {"sibling-stopped", "work"}, throwsOnPurpose = true)
     static Object restartOvertakesMessage(Host host) throws Exception {
         Events events = new Events();
         host.actor(Props.create(AllForOne.class, () -> new AllForOne(events)));

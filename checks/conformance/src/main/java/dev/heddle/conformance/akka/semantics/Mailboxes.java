@@ -19,7 +19,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.dispatch.ControlMessage;
 import akka.dispatch.UnboundedStablePriorityMailbox;
 import com.typesafe.config.Config;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.Comparator;
@@ -77,13 +77,13 @@ final class Mailboxes {
         host.system().getEventStream().subscribe(listener, DeadLetter.class);
     }
 
-    @Program(value = "URGENT 1 2", config = CONTROL_AWARE)
+    @Allows(value = "URGENT 1 2", config = CONTROL_AWARE)
     static Object controlAware(Host host) throws Exception {
         return sendToSelf(host, 1, 2, Urgent.URGENT).inOrder(3);
     }
 
     /** A control message overtakes only the messages that are still in the mailbox. */
-    @Program(value = {"1 2 URGENT", "1 URGENT 2", "URGENT 1 2"}, config = CONTROL_AWARE)
+    @Allows(value = {"1 2 URGENT", "1 URGENT 2", "URGENT 1 2"}, config = CONTROL_AWARE)
     static Object controlAwareFromOutside(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = running(host, props((context, message) -> {
@@ -96,12 +96,12 @@ final class Mailboxes {
         return events.inOrder(3);
     }
 
-    @Program(value = "b a dd ccc", config = BY_LENGTH)
+    @Allows(value = "b a dd ccc", config = BY_LENGTH)
     static Object stablePriority(Host host) throws Exception {
         return sendToSelf(host, "ccc", "b", "dd", "a").inOrder(4);
     }
 
-    @Program(value = {"long s", "s long"}, config = BY_LENGTH)
+    @Allows(value = {"long s", "s long"}, config = BY_LENGTH)
     static Object priorityFromOutside(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = running(host, events.recorder());
@@ -111,14 +111,14 @@ final class Mailboxes {
         return events.inOrder(2);
     }
 
-    @Program(value = "1 2, lost-3 lost-4", config = DROPPING)
+    @Allows(value = "1 2, lost-3 lost-4", config = DROPPING)
     static Object boundedDrops(Host host) throws Exception {
         Events losses = new Events();
         recordLosses(host, losses);
         return sendToSelf(host, 1, 2, 3, 4).inOrder(2) + ", " + losses.inOrder(2);
     }
 
-    @Program(value = {"1 2 3", "1 2 lost-3"}, config = DROPPING)
+    @Allows(value = {"1 2 3", "1 2 lost-3"}, config = DROPPING)
     static Object boundedFromOutside(Host host) throws Exception {
         Events events = new Events();
         recordLosses(host, events);
@@ -129,7 +129,7 @@ final class Mailboxes {
         return events.sorted(3);
     }
 
-    @Program("1 2 lost-3")
+    @Allows("1 2 lost-3")
     static Object typedBounded(Host host) throws Exception {
         Events events = new Events();
         recordLosses(host, events);
@@ -143,7 +143,7 @@ final class Mailboxes {
     }
 
     /** The third message fits only when the receiver has finished the first one and taken the second. */
-    @Program(value = "handled sent", config = BLOCKING + "20s")
+    @Allows(value = "handled sent", config = BLOCKING + "20s")
     static Object boundedBlocksSender(Host host) throws Exception {
         Events events = new Events();
         tell(running(host, props((context, message) -> {
@@ -156,14 +156,14 @@ final class Mailboxes {
         return events.inOrder(2);
     }
 
-    @Program(value = "1, lost-2", config = BLOCKING + "20ms")
+    @Allows(value = "1, lost-2", config = BLOCKING + "20ms")
     static Object boundedPushTimeout(Host host) throws Exception {
         Events losses = new Events();
         recordLosses(host, losses);
         return sendToSelf(host, 1, 2).next() + ", " + losses.next();
     }
 
-    @Program("lost-1 lost-2")
+    @Allows("lost-1 lost-2")
     static Object stopEmptiesMailbox(Host host) throws Exception {
         Events events = new Events();
         recordLosses(host, events);

@@ -9,7 +9,7 @@ import akka.actor.AbstractActorWithStash;
 import akka.actor.ActorRef;
 import akka.actor.Props;
 import akka.pattern.Patterns;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.io.Serializable;
@@ -24,7 +24,7 @@ final class MessageOrder {
         return host.actor((context, message) -> receiver.forward(message, context));
     }
 
-    @Program("1 2 3 4 5")
+    @Allows("1 2 3 4 5")
     static Object onePair(Host host) throws Exception {
         Events events = new Events();
         tell(relay(host, host.actor(events.recorder())), 1, 2, 3, 4, 5);
@@ -32,7 +32,7 @@ final class MessageOrder {
     }
 
     /** A message is in the mailbox when {@code tell} returns, so no consequence of a later message overtakes it. */
-    @Program("direct relayed")
+    @Allows("direct relayed")
     static Object directThenRelayed(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -41,7 +41,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program({"direct relayed", "relayed direct"})
+    @Allows({"direct relayed", "relayed direct"})
     static Object relayedThenDirect(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -51,7 +51,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program("init work")
+    @Allows("init work")
     static Object messageToSelfBeforeReady(Host host) throws Exception {
         Events events = new Events();
         ActorRef boss = host.actor((context, ready) -> reply(context, "work"));
@@ -63,7 +63,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program({"init work", "work init"})
+    @Allows({"init work", "work init"})
     static Object messageToSelfAtStart(Host host) throws Exception {
         Events events = new Events();
         ActorRef worker = host.actor(setup(context -> {
@@ -75,7 +75,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object twoSenders(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -84,7 +84,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object twoReceivers(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(events.recorder()), "a");
@@ -93,7 +93,7 @@ final class MessageOrder {
     }
 
     /** Another sender's message can come between two messages of one handler. */
-    @Program({"1 2 x", "1 x 2", "x 1 2"})
+    @Allows({"1 2 x", "1 x 2", "x 1 2"})
     static Object betweenTwoSends(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -107,7 +107,7 @@ final class MessageOrder {
     }
 
     /** The receiver can handle a message before the sender's handler has ended. */
-    @Program({"handled returned", "returned handled"})
+    @Allows({"handled returned", "returned handled"})
     static Object receiverBeforeEndOfHandler(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -119,7 +119,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program({"piped told", "told piped"})
+    @Allows({"piped told", "told piped"})
     static Object pipeThenTell(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -146,14 +146,14 @@ final class MessageOrder {
         }
     }
 
-    @Program("1 2 3 4")
+    @Allows("1 2 3 4")
     static Object unstashedBeforeMailbox(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor(Props.create(Stasher.class, () -> new Stasher(events))), 1, 2, "open", 3, 4);
         return events.inOrder(4);
     }
 
-    @Program(value = "1 2 3 4 5", nodes = 2)
+    @Allows(value = "1 2 3 4 5", nodes = 2)
     static Object onePairAcrossNodes(Host host) throws Exception {
         if (host.number() == 1) {
             tell(host.find(2, "receiver"), 1, 2, 3, 4, 5);
@@ -171,7 +171,7 @@ final class MessageOrder {
     }
 
     /** A message that cannot be serialized or deserialized is dropped, and the later messages still arrive. */
-    @Program(value = "1 2", nodes = 2, throwsOnPurpose = true)
+    @Allows(value = "1 2", nodes = 2, throwsOnPurpose = true)
     static Object gapsAcrossNodes(Host host) throws Exception {
         if (host.number() == 1) {
             tell(host.find(2, "receiver"), 1, new Object(), new Unreadable(), 2);
@@ -182,7 +182,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    @Program(value = {"a b", "b a"}, nodes = 2)
+    @Allows(value = {"a b", "b a"}, nodes = 2)
     static Object twoReceiversAcrossNodes(Host host) throws Exception {
         if (host.number() == 1) {
             ActorRef first = host.find(2, "first");

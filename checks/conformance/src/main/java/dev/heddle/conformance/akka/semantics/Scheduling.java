@@ -15,7 +15,7 @@ import akka.actor.Cancellable;
 import akka.actor.Props;
 import akka.actor.TimerScheduler;
 import akka.pattern.Patterns;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class Scheduling {
                 .scheduleOnce(delay, receiver, message, host.system().dispatcher(), ActorRef.noSender());
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object roundedUpToTick(Host host) throws Exception {
         Events events = new Events();
         long startNanos = System.nanoTime();
@@ -43,7 +43,7 @@ final class Scheduling {
         return notBefore(TICK.toMillis(), startNanos);
     }
 
-    @Program({"fast slow", "slow fast"})
+    @Allows({"fast slow", "slow fast"})
     static Object withinOneTick(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -52,7 +52,7 @@ final class Scheduling {
         return events.inOrder(2);
     }
 
-    @Program("fast slow")
+    @Allows("fast slow")
     static Object farApart(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(events.recorder());
@@ -62,7 +62,7 @@ final class Scheduling {
     }
 
     /** The scheduler sees a new timer at its next tick, and rounds up again. So 10 ms become 20 to 30 ms. */
-    @Program({"sleep timer", "timer sleep"})
+    @Allows({"sleep timer", "timer sleep"})
     static Object timerOrLongerSleep(Host host) throws Exception {
         Events events = new Events();
         schedule(host, TICK, host.actor(events.recorder()), "timer");
@@ -71,7 +71,7 @@ final class Scheduling {
         return events.inOrder(2);
     }
 
-    @Program({"answer", "AskTimeoutException"})
+    @Allows({"answer", "AskTimeoutException"})
     static Object answerOrTimeout(Host host) throws Exception {
         return valueOrFailure(Patterns.ask(host.actor((context, message) -> {
             sleepUpTo(SOME_TICKS_MILLIS);
@@ -79,7 +79,7 @@ final class Scheduling {
         }), "question", TICK));
     }
 
-    @Program({"ReceiveTimeout", "message"})
+    @Allows({"ReceiveTimeout", "message"})
     static Object messageOrReceiveTimeout(Host host) throws Exception {
         Events events = new Events();
         ActorRef receiver = host.actor(setup(context -> {
@@ -92,7 +92,7 @@ final class Scheduling {
     }
 
     /** The message arrives exactly if {@code cancel} returns false, although the actor has not yet received it. */
-    @Program({"false fired", "true nothing"})
+    @Allows({"false fired", "true nothing"})
     static Object lateCancellation(Host host) throws Exception {
         Events events = new Events();
         tell(host.actor((context, message) -> {
@@ -136,17 +136,17 @@ final class Scheduling {
         return events.next();
     }
 
-    @Program("nothing")
+    @Allows("nothing")
     static Object keyedTimerCancelledLate(Host host) throws Exception {
         return firstMessage(host, timers -> timers.cancel("key"));
     }
 
-    @Program("nothing")
+    @Allows("nothing")
     static Object keyedTimerReplacedLate(Host host) throws Exception {
         return firstMessage(host, timers -> timers.startSingleTimer("key", "new", PATIENCE));
     }
 
-    @Program(value = "nothing", throwsOnPurpose = true)
+    @Allows(value = "nothing", throwsOnPurpose = true)
     static Object keyedTimerEndsAtRestart(Host host) throws Exception {
         return firstMessage(host, timers -> {
             throw new IllegalStateException("on purpose");
@@ -154,7 +154,7 @@ final class Scheduling {
     }
 
     /** The ticks of the scheduler pile up in the mailbox of a busy actor, ahead of a later message. */
-    @Program("tick tick tick")
+    @Allows("tick tick tick")
     static Object ticksPileUp(Host host) throws Exception {
         Events events = new Events();
         host.actor(setup(context -> {

@@ -12,7 +12,7 @@ import static dev.heddle.conformance.akka.semantics.Races.twice;
 
 import akka.actor.ActorRef;
 import akka.pattern.Patterns;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class SharedMemory {
         done.inOrder(2);
     }
 
-    @Program({"1", "2"})
+    @Allows({"1", "2"})
     static Object futureAndItsActor(Host host) throws Exception {
         Counter counter = new Counter();
         return answer(host.actor((context, message) -> {
@@ -73,21 +73,21 @@ final class SharedMemory {
         }), "go");
     }
 
-    @Program({"1", "2"})
+    @Allows({"1", "2"})
     static Object twoThreads(Host host) throws Exception {
         Counter counter = new Counter();
         twice(counter::increment);
         return counter.count;
     }
 
-    @Program({"1", "2"})
+    @Allows({"1", "2"})
     static Object volatileField(Host host) throws Exception {
         Counter counter = new Counter();
         twice(counter::incrementVolatile);
         return counter.volatileCount;
     }
 
-    @Program("2")
+    @Allows("2")
     static Object synchronizedMethod(Host host) throws Exception {
         Counter counter = new Counter();
         inTwoActors(host, counter::incrementSynchronized);
@@ -95,7 +95,7 @@ final class SharedMemory {
     }
 
     /** Two different monitors protect nothing. */
-    @Program({"1", "2"})
+    @Allows({"1", "2"})
     static Object differentMonitors(Host host) throws Exception {
         Counter counter = new Counter();
         both(counter::incrementSynchronized, () -> {
@@ -106,7 +106,7 @@ final class SharedMemory {
         return counter.count;
     }
 
-    @Program("2")
+    @Allows("2")
     static Object reentrantLock(Host host) throws Exception {
         Counter counter = new Counter();
         Lock lock = new ReentrantLock();
@@ -118,7 +118,7 @@ final class SharedMemory {
         return counter.count;
     }
 
-    @Program({"1", "2"})
+    @Allows({"1", "2"})
     static Object atomicGetThenSet(Host host) throws Exception {
         AtomicInteger count = new AtomicInteger();
         twice(() -> {
@@ -129,7 +129,7 @@ final class SharedMemory {
         return count;
     }
 
-    @Program("2")
+    @Allows("2")
     static Object atomicUpdate(Host host) throws Exception {
         AtomicInteger count = new AtomicInteger();
         twice(() -> count.updateAndGet(before -> {
@@ -139,7 +139,7 @@ final class SharedMemory {
         return count;
     }
 
-    @Program({"sold 1", "sold 2"})
+    @Allows({"sold 1", "sold 2"})
     static Object checkThenActOnMap(Host host) throws Exception {
         Map<String, String> seats = new ConcurrentHashMap<>();
         AtomicInteger sold = new AtomicInteger();
@@ -153,7 +153,7 @@ final class SharedMemory {
         return "sold " + sold;
     }
 
-    @Program("sold 1")
+    @Allows("sold 1")
     static Object computeIfAbsent(Host host) throws Exception {
         Map<String, Integer> seats = new ConcurrentHashMap<>();
         AtomicInteger sold = new AtomicInteger();
@@ -165,7 +165,7 @@ final class SharedMemory {
     }
 
     /** Each call of a synchronized list is atomic, but two calls are not. */
-    @Program({"[item]", "[item, item]"})
+    @Allows({"[item]", "[item, item]"})
     static Object checkThenActOnSynchronizedList(Host host) throws Exception {
         List<String> list = Collections.synchronizedList(new ArrayList<>());
         twice(() -> {
@@ -183,7 +183,7 @@ final class SharedMemory {
     }
 
     /** The reader sees the fields before, between or after the writes, but never the second write alone. */
-    @Program({"0 0", "1 0", "1 1"})
+    @Allows({"0 0", "1 0", "1 1"})
     static Object halfFinishedUpdate(Host host) throws Exception {
         Pair pair = new Pair();
         start(() -> {
@@ -196,7 +196,7 @@ final class SharedMemory {
         return pair.first + " " + second;
     }
 
-    @Program("1")
+    @Allows("1")
     static Object writeBeforeTell(Host host) throws Exception {
         Counter counter = new Counter();
         ActorRef reader = host.actor((context, message) -> reply(context, counter.count));
@@ -204,7 +204,7 @@ final class SharedMemory {
         return answer(reader, "read");
     }
 
-    @Program({"0", "1"})
+    @Allows({"0", "1"})
     static Object writeAfterTell(Host host) throws Exception {
         Counter counter = new Counter();
         ActorRef reader = host.actor((context, message) -> reply(context, counter.count));

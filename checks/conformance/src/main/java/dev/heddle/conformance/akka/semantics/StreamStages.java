@@ -12,7 +12,7 @@ import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.MergeHub;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -40,27 +40,27 @@ final class StreamStages {
         return events.inOrder(4);
     }
 
-    @Program("up1 down1 up2 down2")
+    @Allows("up1 down1 up2 down2")
     static Object fusedStagesAlternate(Host host) throws Exception {
         return twoStages(host, source -> source);
     }
 
-    @Program({"up1 down1 up2 down2", "up1 up2 down1 down2"})
+    @Allows({"up1 down1 up2 down2", "up1 up2 down1 down2"})
     static Object asyncStagesOverlap(Host host) throws Exception {
         return twoStages(host, Source::async);
     }
 
-    @Program("[2, 4, 6, 8]")
+    @Allows("[2, 4, 6, 8]")
     static Object boundariesKeepOrder(Host host) throws Exception {
         return elements(host, Source.range(1, 4).async().map(element -> 2 * element).async());
     }
 
-    @Program("[a, b]")
+    @Allows("[a, b]")
     static Object fusedMerge(Host host) throws Exception {
         return elements(host, Source.single("a").merge(Source.single("b")));
     }
 
-    @Program({"[a, b]", "[b, a]"})
+    @Allows({"[a, b]", "[b, a]"})
     static Object asyncMerge(Host host) throws Exception {
         return elements(host, Source.single("a").async().merge(Source.single("b").async()));
     }
@@ -72,18 +72,18 @@ final class StreamStages {
         }, host.system().getDispatcher());
     }
 
-    @Program("[1, 2, 3]")
+    @Allows("[1, 2, 3]")
     static Object mapAsync(Host host) throws Exception {
         return elements(host, Source.range(1, 3).mapAsync(3, element -> computed(host, element)));
     }
 
-    @Program({"[1, 2]", "[2, 1]"})
+    @Allows({"[1, 2]", "[2, 1]"})
     static Object mapAsyncUnordered(Host host) throws Exception {
         return elements(host, Source.range(1, 2).mapAsyncUnordered(2, element -> computed(host, element)));
     }
 
     /** A stream can complete before a sink behind a boundary has seen the element. */
-    @Program({"completed seen", "seen completed"})
+    @Allows({"completed seen", "seen completed"})
     static Object alsoToAsyncSink(Host host) throws Exception {
         Events events = new Events();
         Source.single("seen").alsoTo(Sink.<String>foreach(events::add).async()).run(host.system())
@@ -91,7 +91,7 @@ final class StreamStages {
         return events.inOrder(2);
     }
 
-    @Program({"[]", "[1]"})
+    @Allows({"[]", "[1]"})
     static Object killSwitchOrElement(Host host) throws Exception {
         var running = Source.single(1).async().viaMat(KillSwitches.single(), Keep.right())
                 .toMat(Sink.seq(), Keep.both()).run(host.system());
@@ -100,7 +100,7 @@ final class StreamStages {
         return await(running.second());
     }
 
-    @Program({"Dropped", "Enqueued"})
+    @Allows({"Dropped", "Enqueued"})
     static Object offerToFullQueue(Host host) throws Exception {
         BoundedSourceQueue<Integer> queue = Source.<Integer>queue(1).to(Sink.ignore()).run(host.system());
         queue.offer(1);
@@ -108,7 +108,7 @@ final class StreamStages {
         return queue.offer(2);
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object mergeHub(Host host) throws Exception {
         Events events = new Events();
         Sink<String, NotUsed> hub = MergeHub.of(String.class).to(Sink.foreach(events::add)).run(host.system());
@@ -117,7 +117,7 @@ final class StreamStages {
         return events.inOrder(2);
     }
 
-    @Program("[1, 2, 3] on time")
+    @Allows("[1, 2, 3] on time")
     static Object throttle(Host host) throws Exception {
         long startNanos = System.nanoTime();
         var throttled = Source.range(1, 3).throttle(1, Duration.ofMillis(20), 1, ThrottleMode.shaping());

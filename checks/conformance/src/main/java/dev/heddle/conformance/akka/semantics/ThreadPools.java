@@ -8,7 +8,7 @@ import static dev.heddle.conformance.akka.semantics.Races.start;
 import static dev.heddle.conformance.akka.semantics.Races.unchecked;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
@@ -63,7 +63,7 @@ final class ThreadPools {
         return met ? "met" : "alone";
     }
 
-    @Program({"starter thread", "thread starter"})
+    @Allows({"starter thread", "thread starter"})
     static Object threadOrStarter(Host host) throws Exception {
         Events events = new Events();
         start(() -> events.add("thread"));
@@ -72,7 +72,7 @@ final class ThreadPools {
         return events.inOrder(2);
     }
 
-    @Program("NEW WAITING TERMINATED")
+    @Allows("NEW WAITING TERMINATED")
     static Object threadStates(Host host) throws Exception {
         CountDownLatch release = new CountDownLatch(1);
         Thread thread = new Thread(unchecked(release::await));
@@ -84,7 +84,7 @@ final class ThreadPools {
         return before + " WAITING " + thread.getState();
     }
 
-    @Program(value = "on purpose", throwsOnPurpose = true)
+    @Allows(value = "on purpose", throwsOnPurpose = true)
     static Object uncaughtExceptionHandler(Host host) throws Exception {
         Events events = new Events();
         Thread thread = new Thread(() -> {
@@ -95,7 +95,7 @@ final class ThreadPools {
         return events.next();
     }
 
-    @Program("null inherited own")
+    @Allows("null inherited own")
     static Object threadLocals(Host host) throws Exception {
         Events events = new Events();
         ThreadLocal<String> plain = new ThreadLocal<>();
@@ -109,7 +109,7 @@ final class ThreadPools {
         return events.next() + " " + plain.get();
     }
 
-    @Program("left behind")
+    @Allows("left behind")
     static Object threadLocalStaysInPool(Host host) throws Exception {
         ThreadLocal<String> local = ThreadLocal.withInitial(() -> "fresh");
         ExecutorService pool = Executors.newSingleThreadExecutor();
@@ -119,29 +119,29 @@ final class ThreadPools {
         return seen.get();
     }
 
-    @Program("a b c")
+    @Allows("a b c")
     static Object singleThreadKeepsOrder(Host host) throws Exception {
         return orderOfTasks(Executors.newSingleThreadExecutor(), "a", "b", "c");
     }
 
     /** The third task starts only when one of the first two has ended, so it is never the first to end. */
-    @Program({"a b c", "a c b", "b a c", "b c a"})
+    @Allows({"a b c", "a c b", "b a c", "b c a"})
     static Object fixedPoolOrder(Host host) throws Exception {
         return orderOfTasks(Executors.newFixedThreadPool(2), "a", "b", "c");
     }
 
-    @Program("alone")
+    @Allows("alone")
     static Object fixedPoolHasItsSize(Host host) throws Exception {
         return meet(Executors.newFixedThreadPool(2), 3, Duration.ofMillis(30));
     }
 
-    @Program("met")
+    @Allows("met")
     static Object cachedPoolGrows(Host host) throws Exception {
         return meet(Executors.newCachedThreadPool(), 5, PATIENCE);
     }
 
     /** A task's future is complete before its thread is ready for the next task. */
-    @Program({"new thread", "same thread"})
+    @Allows({"new thread", "same thread"})
     static Object cachedPoolReusesThread(Host host) throws Exception {
         ExecutorService pool = Executors.newCachedThreadPool();
         Thread first = pool.submit(Thread::currentThread).get();
@@ -150,12 +150,12 @@ final class ThreadPools {
         return same ? "same thread" : "new thread";
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object workStealingPool(Host host) throws Exception {
         return orderOfTasks(Executors.newWorkStealingPool(2), "a", "b");
     }
 
-    @Program({"a", "b"})
+    @Allows({"a", "b"})
     static Object invokeAny(Host host) throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(2);
         String first = pool.invokeAny(List.<Callable<String>>of(() -> "a", () -> "b"));
@@ -163,7 +163,7 @@ final class ThreadPools {
         return first;
     }
 
-    @Program({"accepted", "rejected"})
+    @Allows({"accepted", "rejected"})
     static Object fullPoolRejects(Host host) {
         ExecutorService pool = new ThreadPoolExecutor(1, 1, 0, MILLISECONDS, new ArrayBlockingQueue<>(1));
         try {
@@ -179,7 +179,7 @@ final class ThreadPools {
         }
     }
 
-    @Program("1 left, InterruptedException")
+    @Allows("1 left, InterruptedException")
     static Object shutdownNowInterrupts(Host host) throws Exception {
         ExecutorService pool = Executors.newSingleThreadExecutor();
         Future<?> blocked = pool.submit(new LinkedBlockingQueue<>()::take);
@@ -192,7 +192,7 @@ final class ThreadPools {
         }
     }
 
-    @Program("fast slow")
+    @Allows("fast slow")
     static Object scheduledPoolOrder(Host host) throws Exception {
         Events events = new Events();
         ScheduledExecutorService pool = Executors.newSingleThreadScheduledExecutor();
@@ -202,7 +202,7 @@ final class ThreadPools {
         return events.inOrder(2);
     }
 
-    @Program("tick tick tick on time")
+    @Allows("tick tick tick on time")
     static Object scheduledAtFixedRate(Host host) throws Exception {
         Events events = new Events();
         long startNanos = System.nanoTime();
@@ -213,7 +213,7 @@ final class ThreadPools {
         return outcome;
     }
 
-    @Program({"cancelled", "too late"})
+    @Allows({"cancelled", "too late"})
     static Object cancelScheduledTask(Host host) throws Exception {
         ScheduledExecutorService pool = Executors.newScheduledThreadPool(1);
         Future<?> task = pool.schedule(() -> {}, 10, MILLISECONDS);
@@ -232,7 +232,7 @@ final class ThreadPools {
         };
     }
 
-    @Program("fast slow")
+    @Allows("fast slow")
     static Object timerOrder(Host host) throws Exception {
         Events events = new Events();
         Timer timer = new Timer();
@@ -243,7 +243,7 @@ final class ThreadPools {
         return order;
     }
 
-    @Program({"cancelled", "too late"})
+    @Allows({"cancelled", "too late"})
     static Object cancelTimerTask(Host host) throws Exception {
         Timer timer = new Timer();
         TimerTask task = adding(new Events(), "fired");
@@ -262,7 +262,7 @@ final class ThreadPools {
         return fibonacci(n - 2) + forked.join();
     }
 
-    @Program("5")
+    @Allows("5")
     static Object forkAndJoin(Host host) throws Exception {
         ForkJoinPool pool = new ForkJoinPool(2);
         int result = pool.submit(() -> fibonacci(5)).get();
@@ -270,7 +270,7 @@ final class ThreadPools {
         return result;
     }
 
-    @Program({"caller pool", "pool caller"})
+    @Allows({"caller pool", "pool caller"})
     static Object commonPoolOrCaller(Host host) throws Exception {
         Events events = new Events();
         ForkJoinPool.commonPool().execute(() -> events.add("pool"));
@@ -279,12 +279,12 @@ final class ThreadPools {
         return events.inOrder(2);
     }
 
-    @Program("[1, 4, 9, 16]")
+    @Allows("[1, 4, 9, 16]")
     static Object parallelStreamCollectsInOrder(Host host) {
         return Stream.of(1, 2, 3, 4).parallel().map(n -> n * n).toList();
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object parallelStreamRunsInAnyOrder(Host host) throws Exception {
         Events events = new Events();
         Stream.of("a", "b").parallel().forEach(name -> {

@@ -8,7 +8,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import akka.testkit.javadsl.TestKit;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.semantics.Races.Work;
 import java.time.Duration;
@@ -51,61 +51,61 @@ final class Timeouts {
         return "late";
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object sleep(Host host) throws Exception {
         return measure(() -> Thread.sleep(MILLIS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object sleepInHandler(Host host) throws Exception {
         return answer(host.actor((context, message) -> reply(context, sleep(host))), "go");
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object scalaAwait(Host host) throws Exception {
         return measure(() -> Await.result(Promise.apply().future(), FiniteDuration.apply(MILLIS, MILLISECONDS)));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object completableFuture(Host host) throws Exception {
         return measure(() -> new CompletableFuture<>().get(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object futureTask(Host host) throws Exception {
         return measure(() -> new FutureTask<>(() -> "never run").get(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object latch(Host host) throws Exception {
         return measure(() -> new CountDownLatch(1).await(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object semaphore(Host host) throws Exception {
         return measure(() -> new Semaphore(0).tryAcquire(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object queue(Host host) throws Exception {
         return measure(() -> new LinkedBlockingQueue<>().poll(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object lock(Host host) throws Exception {
         Lock lock = new ReentrantLock();
         start(lock::lock).join();
         return measure(() -> lock.tryLock(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object condition(Host host) throws Exception {
         Lock lock = new ReentrantLock();
         lock.lock();
         return measure(() -> lock.newCondition().await(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object monitor(Host host) throws Exception {
         Object monitor = new Object();
         synchronized (monitor) {
@@ -113,7 +113,7 @@ final class Timeouts {
         }
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object join(Host host) throws Exception {
         CountDownLatch release = new CountDownLatch(1);
         Thread waiter = start(release::await);
@@ -122,19 +122,19 @@ final class Timeouts {
         return outcome;
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object awaitTermination(Host host) throws Exception {
         return measure(() -> Executors.newCachedThreadPool().awaitTermination(MILLIS, MILLISECONDS));
     }
 
-    @Program("on time")
+    @Allows("on time")
     static Object testKit(Host host) throws Exception {
         TestKit probe = new TestKit(host.system());
         return measure(() -> probe.receiveOne(Duration.ofMillis(MILLIS)));
     }
 
     /** A wait ends when its condition is met, not at the next poll or at its timeout. */
-    @Program("on time")
+    @Allows("on time")
     static Object wakeUpBeforeTimeout(Host host) throws Exception {
         return measure(() -> {
             CompletableFuture<String> future = new CompletableFuture<>();

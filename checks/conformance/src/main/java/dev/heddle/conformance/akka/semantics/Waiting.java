@@ -11,7 +11,7 @@ import static dev.heddle.conformance.akka.semantics.Races.start;
 import static dev.heddle.conformance.akka.semantics.Races.twice;
 
 import akka.testkit.javadsl.TestKit;
-import dev.heddle.conformance.Program;
+import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.semantics.Races.Work;
@@ -49,22 +49,22 @@ final class Waiting {
         return events.inOrder(2);
     }
 
-    @Program("interrupted false")
+    @Allows("interrupted false")
     static Object interruptSleep(Host host) throws Exception {
         return interrupt(() -> Thread.sleep(PATIENCE.toMillis()));
     }
 
-    @Program("interrupted false")
+    @Allows("interrupted false")
     static Object interruptTake(Host host) throws Exception {
         return interrupt(new LinkedBlockingQueue<>()::take);
     }
 
-    @Program("interrupted false")
+    @Allows("interrupted false")
     static Object interruptJoin(Host host) throws Exception {
         return interrupt(Thread.currentThread()::join);
     }
 
-    @Program("interrupted false")
+    @Allows("interrupted false")
     static Object interruptWait(Host host) throws Exception {
         Object monitor = new Object();
         return interrupt(() -> {
@@ -74,7 +74,7 @@ final class Waiting {
         });
     }
 
-    @Program("returned true")
+    @Allows("returned true")
     static Object interruptPark(Host host) throws Exception {
         return interrupt(() -> {
             while (!Thread.currentThread().isInterrupted()) {
@@ -83,7 +83,7 @@ final class Waiting {
         });
     }
 
-    @Program({"false", "true"})
+    @Allows({"false", "true"})
     static Object interruptOrCheck(Host host) throws Exception {
         Events events = new Events();
         Thread checker = start(() -> events.add(Thread.interrupted()));
@@ -92,7 +92,7 @@ final class Waiting {
         return events.next();
     }
 
-    @Program("returned")
+    @Allows("returned")
     static Object unparkBeforePark(Host host) {
         LockSupport.unpark(Thread.currentThread());
         LockSupport.park();
@@ -100,7 +100,7 @@ final class Waiting {
     }
 
     /** A notification is lost if it comes before the wait. */
-    @Program({"notified", "timed out"})
+    @Allows({"notified", "timed out"})
     static Object lostNotification(Host host) throws Exception {
         Object monitor = new Object();
         start(() -> {
@@ -116,7 +116,7 @@ final class Waiting {
         return notBefore(100, startNanos).equals("early") ? "notified" : "timed out";
     }
 
-    @Program({"a b", "b a"})
+    @Allows({"a b", "b a"})
     static Object notifyAllWakesAll(Host host) throws Exception {
         Events events = new Events();
         AtomicBoolean open = new AtomicBoolean();
@@ -138,7 +138,7 @@ final class Waiting {
         return events.inOrder(2);
     }
 
-    @Program("before before after after")
+    @Allows("before before after after")
     static Object barrier(Host host) throws Exception {
         Events events = new Events();
         CyclicBarrier barrier = new CyclicBarrier(2);
@@ -150,7 +150,7 @@ final class Waiting {
         return events.inOrder(4);
     }
 
-    @Program("1 2 3")
+    @Allows("1 2 3")
     static Object handOver(Host host) throws Exception {
         BlockingQueue<Integer> queue = new SynchronousQueue<>();
         start(() -> {
@@ -161,7 +161,7 @@ final class Waiting {
         return queue.take() + " " + queue.take() + " " + queue.take();
     }
 
-    @Program({"null", "item"})
+    @Allows({"null", "item"})
     static Object timeoutOrItem(Host host) throws Exception {
         BlockingQueue<String> queue = new ArrayBlockingQueue<>(1);
         start(() -> {
@@ -183,7 +183,7 @@ final class Waiting {
         first.unlock();
     }
 
-    @Program({"passed", "stuck"})
+    @Allows({"passed", "stuck"})
     static Object locksInOppositeOrder(Host host) throws Exception {
         Lock left = new ReentrantLock();
         Lock right = new ReentrantLock();
@@ -193,7 +193,7 @@ final class Waiting {
     }
 
     /** A thread that sleeps keeps its monitor. */
-    @Program("begin end begin end")
+    @Allows("begin end begin end")
     static Object sleepInMonitor(Host host) throws Exception {
         Events events = new Events();
         twice(() -> {
@@ -210,7 +210,7 @@ final class Waiting {
         volatile boolean set;
     }
 
-    @Program("seen")
+    @Allows("seen")
     static Object busyWaitForField(Host host) {
         Flag flag = new Flag();
         tell(host.actor((context, message) -> flag.set = true), "set");
@@ -221,7 +221,7 @@ final class Waiting {
     }
 
     /** Time must pass although the waiting thread can always run. */
-    @Program("seen")
+    @Allows("seen")
     static Object busyWaitForSleeper(Host host) {
         AtomicBoolean flag = new AtomicBoolean();
         start(() -> {
@@ -234,7 +234,7 @@ final class Waiting {
         return "seen";
     }
 
-    @Program("passed")
+    @Allows("passed")
     static Object busyWaitForClock(Host host) {
         long startNanos = System.nanoTime();
         while (notBefore(2, startNanos).equals("early")) {
@@ -243,7 +243,7 @@ final class Waiting {
         return "passed";
     }
 
-    @Program("hello")
+    @Allows("hello")
     static Object testKitProbe(Host host) {
         TestKit probe = new TestKit(host.system());
         probe.send(host.actor(echo()), "hello");

@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-public @interface Program {
+public @interface Allows {
     /** Returns the text of every outcome that is possible on the real runtime. All other outcomes are forbidden. */
     String[] value();
 
