@@ -215,7 +215,8 @@ final class Deeds {
         return !isOwn(created) ? null : switch (((Run) created).task()) {
             case Task.FUTURE -> with(note, Kind.CREATION, "starts " + execution.nameOfTask((Run) created));
             case "start" -> with(note, Kind.CREATION, "starts " + Sentences.name(created.owner()));
-            case Deviations.RESUME -> note.site().callee().matches(SENDING + "|shutdown") ? null
+            case Deviations.RESUME -> note.site().callee().matches(SENDING + "|shutdown")
+                    || Sentences.isMachinery(created) ? null
                     : with(note, Kind.CREATION, "wakes " + Sentences.name(created.owner()));
             default -> null;
         };

@@ -44,6 +44,7 @@ public final class Sentences {
 
     /** The time within which a node's changes of one value make one sentence. */
     private static final long BURST_NANOS = 100_000_000;
+    private static final int POLLING_VISITS = 200;
     private static final int MAX_DEEDS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
     private static final int MAX_SENT_LENGTH = 60;
@@ -135,7 +136,7 @@ public final class Sentences {
                 .thenComparing(visits::get)).orElse("");
     }
 
-    private static boolean isMachinery(Handover handover) {
+    static boolean isMachinery(Handover handover) {
         return MACHINERY.matcher(handover.owner()).find()
                 || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
     }
@@ -156,7 +157,7 @@ public final class Sentences {
         if (execution.isIntervention(step) || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
             boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
-        } else if (execution.isOfServer(step)) {
+        } else if (execution.isOfServer(step) || onlyPolls(step, done)) {
             return SILENT;
         } else if (done.isEmpty() && TestProgram.isTestThread(execution.owner(step)) && execution.task(step) < 0
                 && origin.delayNanos() < Deeds.MOMENT_NANOS) {
@@ -174,6 +175,12 @@ public final class Sentences {
                     : !done.isEmpty() || runsApplication ? MINOR : own && run.task().equals("start") ? FAINT : SILENT;
         }
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
+    }
+
+    /** Returns true if a step only goes on waiting in a loop that runs all the time. */
+    private boolean onlyPolls(int step, List<Note> done) {
+        return execution.has(step, Kind.WAIT) && done.stream().allMatch(deed -> deed.kind() == Kind.WAIT)
+                && visits.getOrDefault(rarestPlace(step), 0L) > POLLING_VISITS;
     }
 
     /** Returns the deeds that fit into a sentence: the most important kinds, and of these the last. */
