@@ -442,6 +442,7 @@
       </properties>
       <modules>
         <module>checks/libraries</module>
+        <module>checks/databases</module>
         <module>checks/known-bugs</module>
         <module>checks/stories</module>
         <module>checks/opendaylight</module>

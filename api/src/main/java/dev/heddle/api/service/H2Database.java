@@ -3,6 +3,8 @@ package dev.heddle.api.service;
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.SharedDatabases;
+import dev.heddle.api.internal.SharedDatabases.SqlServer;
+import dev.heddle.api.internal.SharedDatabases.SqlSession;
 import dev.heddle.harness.failure.HookError;
 import java.lang.reflect.Field;
 import java.security.NoSuchAlgorithmException;
@@ -18,38 +20,44 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An embedded H2 as the database that all nodes share. H2 must be on the class path.
+ * An embedded H2 as the database that all nodes share. H2 must be on the scenario's class path.
  *
  * <p>The application connects to {@link #url} with its usual pool. Each statement, each commit and each result is an
  * event. The fault {@code slow-service} delays such an event, and the fault {@code service} breaks the connection
  * instead. A crash rolls back the open transactions of its node.
+ *
+ * <p>A persistence plugin of a process really runs if its settings have this URL. A statement that H2 does not support
+ * ends the run with an error.
  */
 public final class H2Database implements Service<Map<String, List<List<Object>>>> {
 
+    private static final Pattern SCRIPT = Pattern.compile("(?i)RUNSCRIPT\\s+FROM\\s+('[^']+')(?=\\s*(;|$))");
+
     private final String url;
+    private final UrlDialect dialect;
     private final String schema;
     private @Nullable Connection connection;
 
     private H2Database(String url, String schema) {
         this.url = url;
         this.schema = schema;
+        dialect = UrlDialect.of(url);
     }
 
     /**
-     * Returns a database that is new in each execution. Its user and its password are empty, unless the URL sets them.
+     * Returns a database that is new in each execution. It accepts any user and password.
      *
-     * @param url a URL that begins with {@code jdbc:h2:mem:}
-     * @param schema the statements that create the tables, separated by semicolons; may be empty
+     * @param url the application's URL, which begins with {@code jdbc:h2:mem:} or {@code jdbc:postgresql:}
+     * @param schema the statements that create the tables, separated by semicolons; may be empty. {@code RUNSCRIPT FROM
+     *     'classpath:schema.sql'} stands for the statements of a file.
      * @throws IllegalArgumentException if the URL begins otherwise
      */
     public static H2Database at(String url, String schema) {
-        if (!url.startsWith("jdbc:h2:mem:")) {
-            throw new IllegalArgumentException("the URL of a simulated database must begin with jdbc:h2:mem:, but is '"
-                    + url + "'; change the application's URL with Scenario.config");
-        }
         return new H2Database(url, schema);
     }
 
@@ -60,19 +68,58 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
 
     @Override
     public void start(ServiceContext context) {
-        ((SharedDatabases) context).shareDatabase();
         try {
+            EmbeddedServer server = new EmbeddedServer();
+            ((SharedDatabases) context).share(server);
             seedRandomNumbers();
             // H2 keeps a database in memory for as long as a connection to it is open.
-            Driver driver = (Driver) load("org.h2.Driver").getConstructor().newInstance();
-            connection = driver.connect(url, new Properties());
+            connection = server.open(url);
             try (Statement statement = connection.createStatement()) {
-                statement.execute(schema);
+                statement.execute(dialect.translate(withScripts(schema)));
             }
         } catch (ReflectiveOperationException e) {
             throw HookError.wrong("the scenario", "uses H2, which is not on the class path; add com.h2database:h2");
         } catch (SQLException | NoSuchAlgorithmException e) {
             throw HookError.threw("the schema of " + url, e);
+        }
+    }
+
+    /** Replaces each {@code RUNSCRIPT} by the text of its file, so that the text can be translated. */
+    private String withScripts(String sql) {
+        return SCRIPT.matcher(sql).replaceAll(script -> Matcher.quoteReplacement(
+                rows("SELECT CAST(FILE_READ(" + script.group(1) + ", 'UTF-8') AS VARCHAR)").get(0).get(0) + "\n"));
+    }
+
+    /** The source of all connections. It uses the scenario's H2, whichever driver a process has called. */
+    private final class EmbeddedServer implements SqlServer {
+        private final Driver driver;
+
+        EmbeddedServer() throws ReflectiveOperationException {
+            driver = (Driver) load("org.h2.Driver").getConstructor().newInstance();
+        }
+
+        @Override
+        public boolean serves(String requested) {
+            return dialect.address(requested).equals(dialect.address(url));
+        }
+
+        @Override
+        public SqlSession connect(String requested) throws SQLException {
+            Connection opened = open(requested);
+            Object id = rows(opened, "SELECT SESSION_ID()").get(0).get(0);
+            // Closing the connection would need a lock that a crashed thread may still hold.
+            return new SqlSession(opened, dialect, UrlDialect.transactionTimeout(requested),
+                    () -> rows("SELECT ABORT_SESSION(" + id + ")"));
+        }
+
+        Connection open(String requested) throws SQLException {
+            Map<String, String> settings = dialect.settings(url);
+            settings.putAll(dialect.settings(requested));
+            settings.keySet().removeAll(List.of("USER", "PASSWORD"));
+            // This URL differs from the one that is served, so the driver is not redirected again.
+            StringBuilder own = new StringBuilder("jdbc:h2:mem:" + dialect.address(url).replaceAll("\\W", "_"));
+            settings.forEach((key, value) -> own.append(';').append(key).append('=').append(value));
+            return driver.connect(own.toString(), new Properties());
         }
     }
 
@@ -97,7 +144,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
     public Map<String, List<List<Object>>> state() {
         Map<String, List<List<Object>>> tables = new TreeMap<>();
         for (List<Object> table : rows("SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES"
-                + " WHERE UPPER(TABLE_SCHEMA) = 'PUBLIC'")) {
+                + " WHERE TABLE_SCHEMA = CURRENT_SCHEMA")) {
             tables.put(table.get(0).toString().toLowerCase(Locale.ROOT), rows("SELECT * FROM \"" + table.get(0) + '"'));
         }
         return tables;
@@ -112,6 +159,10 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
         if (connection == null) {
             throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
         }
+        return rows(connection, query);
+    }
+
+    private static List<List<Object>> rows(Connection connection, String query) {
         try (Statement statement = connection.createStatement(); ResultSet result = statement.executeQuery(query)) {
             List<List<Object>> rows = new ArrayList<>();
             while (result.next()) {

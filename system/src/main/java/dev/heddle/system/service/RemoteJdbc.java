@@ -1,15 +1,15 @@
 package dev.heddle.system.service;
 
-import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.jvm.Carrier;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
 import java.sql.Statement;
-import java.util.concurrent.CompletionException;
+import java.util.Set;
 
 /**
  * A proxy that makes a connection to an embedded database, or one of its statements, behave like one over a network.
@@ -17,36 +17,30 @@ import java.util.concurrent.CompletionException;
  */
 final class RemoteJdbc implements InvocationHandler {
 
-    /** The SQLSTATE of a broken connection. */
-    private static final String CONNECTION_FAILURE = "08006";
+    /** H2's codes for unknown syntax, types, features and functions, and for its own rules on unique indexes. */
+    private static final Set<Integer> UNSUPPORTED =
+            Set.of(42000, 42001, 50004, 50100, 7001, 90022, 90057, 90085, 90087);
+    /** H2's codes for a missing table, column, sequence or schema. */
+    private static final Set<Integer> MISSING = Set.of(42102, 42103, 42104, 42122, 90036, 90079);
+    private static final String REMEDY = "the scenario's database is H2: use SQL that H2 also knows,"
+            + " or put this code behind an interface and use Scenario.standIn";
 
-    private final Session session;
+    private final RemoteSession session;
     private final Object real;
-    /** The text of a prepared statement, or an empty text. */
-    private final String sql;
+    /** The proxy that has created this statement, or null if this is a connection. */
+    private final Object connection;
+    /** The application's text of a prepared statement, or an empty text. */
+    private final String prepared;
 
-    private record Session(Connection connection, ServiceContext network) {
-
-        /** Closes the connection, which rolls its transaction back. */
-        void end() {
-            try {
-                connection.close();
-            } catch (SQLException e) {
-                throw new IllegalStateException("cannot close a connection to the simulated database", e);
-            }
-        }
-    }
-
-    private RemoteJdbc(Session session, Object real, String sql) {
+    private RemoteJdbc(RemoteSession session, Object real, Object connection, String prepared) {
         this.session = session;
         this.real = real;
-        this.sql = sql;
+        this.connection = connection;
+        this.prepared = prepared;
     }
 
-    static Connection of(Connection real, ServiceContext network) {
-        Session session = new Session(real, network);
-        network.onCrash(session::end);
-        return new RemoteJdbc(session, real, "").proxy(Connection.class);
+    static Connection of(RemoteSession session) {
+        return new RemoteJdbc(session, session.server.connection(), null, "").proxy(Connection.class);
     }
 
     private <T> T proxy(Class<T> type) {
@@ -55,30 +49,78 @@ final class RemoteJdbc implements InvocationHandler {
 
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        try {
+            return forward(proxy, method, arguments);
+        } catch (SQLException e) {
+            throw session.explained(e);
+        }
+    }
+
+    private Object forward(Object proxy, Method method, Object[] arguments) throws Throwable {
         String name = method.getName();
-        String given = arguments != null && arguments[0] instanceof String text ? text : sql;
         if (name.equals("equals")) {
             return proxy == arguments[0];
-        } else if (!name.startsWith("execute") && !name.equals("commit") && !name.equals("rollback")) {
-            Object result = Internals.call(method, real, arguments);
-            return result instanceof Statement && method.getReturnType().isInterface()
-                    ? new RemoteJdbc(session, result, given).proxy(method.getReturnType())
-                    : result;
+        } else if (name.equals("getConnection")) {
+            return connection;
+        } else if (name.equals("unwrap") && ((Class<?>) arguments[0]).isInstance(proxy)) {
+            return proxy;
+        } else if (name.equals("unwrap")) {
+            requireStandard((Class<?>) arguments[0]);
+        } else if (name.equals("setObject") && arguments[1] != null) {
+            requireStandard(arguments[1].getClass());
+        } else if (name.equals("setAutoCommit") && (Boolean) arguments[0]) {
+            session.transactionEnded();
         }
-        String command = given.isEmpty() ? name : given.strip().replaceAll("\\s+", " ");
-        await("sql " + command);
-        Object result = Internals.call(method, real, arguments);
-        await("result of " + command);
+        boolean travels = name.startsWith("execute") || name.equals("commit") || name.equals("rollback");
+        boolean takesSql = travels || name.startsWith("prepare") || name.equals("addBatch");
+        String sql = prepared;
+        if (takesSql && arguments != null && arguments[0] instanceof String given) {
+            sql = given;
+            arguments[0] = session.server.dialect().translate(given);
+        }
+        if (travels) {
+            return exchange(method, arguments, sql.isEmpty() ? name : sql);
+        }
+        Object result = takesSql ? run(method, arguments, sql) : Internals.call(method, real, arguments);
+        return result instanceof Statement && method.getReturnType().isInterface()
+                ? new RemoteJdbc(session, result, proxy, sql).proxy(method.getReturnType())
+                : result;
+    }
+
+    private static void requireStandard(Class<?> type) {
+        if (type.getName().startsWith("org.postgresql.")) {
+            throw Carrier.refusal("used " + type.getName() + ", which H2 does not support", REMEDY);
+        }
+    }
+
+    private Object exchange(Method method, Object[] arguments, String sql) throws Throwable {
+        String command = SqlText.summary(sql);
+        session.awaitCommand(command);
+        Object result = run(method, arguments, sql);
+        if (connection == null && arguments == null) {
+            // This was a commit, or a rollback without a savepoint.
+            session.transactionEnded();
+        }
+        session.awaitResult(command);
         return result;
     }
 
-    private void await(String text) throws SQLException {
+    /** Passes a statement to H2. Ends the run if H2 cannot understand it, since the real database might. */
+    private Object run(Method method, Object[] arguments, String sql) throws Throwable {
         try {
-            session.network.transmit(text).toCompletableFuture().join();
-        } catch (CompletionException lost) {
-            session.end();
-            throw new SQLNonTransientConnectionException(
-                    "the connection to the database is broken", CONNECTION_FAILURE, lost.getCause());
+            return Internals.call(method, real, arguments);
+        } catch (SQLException e) {
+            boolean missing = MISSING.contains(e.getErrorCode());
+            String reason = String.valueOf(e.getMessage()).split(" in SQL statement|; SQL statement", 2)[0];
+            if (UNSUPPORTED.contains(e.getErrorCode()) || missing && reason.contains("\"pg_")) {
+                throw Carrier.refusal("ran a statement that H2 does not support (" + reason + "): "
+                        + sql.strip().replaceAll("\\s+", " "), REMEDY);
+            } else if (missing) {
+                // The real database would fail too, and migration tools rely on that. But the schema may be incomplete.
+                session.port.remark(new Remark(Remark.Topic.SOUGHT,
+                        "the database rejected '" + SqlText.summary(sql) + "': " + reason));
+            }
+            throw e;
         }
     }
 }

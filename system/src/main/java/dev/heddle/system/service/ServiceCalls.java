@@ -6,25 +6,32 @@ import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.internal.SharedDatabases;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** The network between the nodes and the simulated services of a scenario. */
 public final class ServiceCalls implements ServiceContext, SharedDatabases {
 
+    private static final long RETRY_NANOS = 100_000_000;
+
     private final SimulatedJvm jvm;
     /** The services that have started in this execution. */
     private final List<Service<?>> started = new ArrayList<>();
     private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
-    private boolean sharesDatabase;
+    private final List<SqlServer> databases = new ArrayList<>();
 
     public ServiceCalls(SimulatedJvm jvm) {
         this.jvm = jvm;
@@ -66,17 +73,54 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     }
 
     @Override
-    public void shareDatabase() {
-        sharesDatabase = true;
+    public void share(SqlServer server) {
+        databases.add(server);
         jvm.shareDatabase();
     }
 
-    /** Returns the connection that the running code gets in place of a new connection to an embedded database. */
-    public static java.sql.Connection connected(java.sql.Connection real) {
-        return SimulatedThread.currentOwner() != null
-                && SimulatedProcess.current().jvm().attachment() instanceof ServiceCalls calls && calls.sharesDatabase
-                        ? RemoteJdbc.of(real, calls)
-                        : real;
+    /** Returns the services of the running code's scenario, or null. */
+    private static ServiceCalls current() {
+        Carrier carrier = Carrier.current();
+        return carrier != null && carrier.process().jvm().attachment() instanceof ServiceCalls calls ? calls : null;
+    }
+
+    private Optional<SqlServer> databaseAt(String url) {
+        return databases.stream().filter(database -> database.serves(url)).findFirst();
+    }
+
+    /** Returns true if a text is the JDBC URL of a database in the running code's scenario. */
+    public static boolean hasDatabase(String url) {
+        return url != null && current() != null && current().databaseAt(url).isPresent();
+    }
+
+    /** Connects the running code to a database for which {@link #hasDatabase} is true. */
+    public static Connection connect(String url) throws SQLException {
+        ServiceCalls calls = current();
+        SqlSession session = calls.databaseAt(url).orElseThrow().connect(url);
+        if (SimulatedThread.currentOwner() == null) {
+            return session.connection();
+        }
+        session.dialect().product().ifPresent(
+                product -> calls.jvm.port().remark(new Remark(Remark.Topic.REPLACED, product + " (by H2)")));
+        // An observer could not wake the threads that wait for the session's locks.
+        calls.onCrash(() -> calls.jvm.background().run(null, session.abort()));
+        return RemoteJdbc.of(new RemoteSession(session, calls, calls.jvm.port()));
+    }
+
+    /** Returns the URL of one of H2's data sources. */
+    public static String urlOf(Object source) throws SQLException {
+        try {
+            return (String) source.getClass().getMethod("getURL").invoke(source);
+        } catch (ReflectiveOperationException e) {
+            throw new SQLException("cannot read the URL of " + source, e);
+        }
+    }
+
+    /** Lets a statement wait before it tries again to write a key that another transaction has not committed. */
+    public static void awaitOtherTransaction() {
+        if (SimulatedThread.currentOwner() != null && current() != null && !current().databases.isEmpty()) {
+            LockSupport.parkNanos(RETRY_NANOS);
+        }
     }
 
     /** Called after a node has crashed. */
@@ -88,6 +132,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     /** Forgets the last execution. */
     public void reset() {
         started.clear();
+        databases.clear();
         cleanups.clear();
     }
 }

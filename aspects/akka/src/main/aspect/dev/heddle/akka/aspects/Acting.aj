@@ -103,7 +103,7 @@ public aspect Acting {
             (call(void *.onRecoveryFailure(Throwable, ..)) || call(void *.onPersistFailure(Throwable, ..))
             || call(void *.onPersistRejected(Throwable, ..)))
             && within(akka.persistence..*) && args(cause, ..) {
-        ActorAdvice.supervised(cause);
+        ActorAdvice.journalFailed(cause);
     }
 
     /** Typed supervision catches exceptions before the cell does. */

@@ -175,6 +175,14 @@ public final class ActorAdvice {
         }
     }
 
+    /** Called when the journal of the running classic actor has failed, or has rejected an event. */
+    public static void journalFailed(Throwable cause) {
+        ActorHost host = ActorHost.current();
+        if (host == null || host.port.faultFree() || !StoreOutages.explain(cause)) {
+            supervised(cause);
+        }
+    }
+
     /** Called when Akka catches an exception of the running actor, so that the actor's cell never sees it. */
     public static void supervised(Throwable thrown) {
         Activity activity = Activity.current();

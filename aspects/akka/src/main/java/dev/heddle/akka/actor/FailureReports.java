@@ -36,6 +36,9 @@ final class FailureReports {
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }
+        if (!port.faultFree() && StoreOutages.isFromStore(root(thrown)) && StoreOutages.explain(thrown)) {
+            return;
+        }
         if (port.faultFree() && isInSettings(thrown, actor)) {
             // The node's start-up code may hit the same error. Report it in the same way, whichever comes first.
             throw HookError.threw(actor.endpoint().name(), root(thrown), "correct the configuration");

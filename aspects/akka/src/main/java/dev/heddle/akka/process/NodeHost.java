@@ -123,6 +123,11 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
     }
 
     @Override
+    public boolean canRunPlugins() {
+        return true;
+    }
+
+    @Override
     public DatabaseCalls database() {
         return database;
     }

@@ -1,27 +1,40 @@
 package dev.heddle.akka.service;
 
 import akka.actor.ActorRef;
+import akka.actor.ExtendedActorSystem;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.persistence.Plugins;
 import dev.heddle.akka.persistence.Queries;
+import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.system.service.ServiceCalls;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
- * return null outside of a simulation.
+ * return null if the application's own must run: outside of a simulation, or on a database of the scenario.
  */
 public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
     public interface Host {
         DatabaseCalls database();
+
+        /** Returns true if the actors and threads of a plugin belong to a node, so that they can call a database. */
+        default boolean canRunPlugins() {
+            return false;
+        }
     }
+
+    private static final String SHARED_POOLS = "akka-persistence-jdbc.shared-databases.";
 
     private DatabaseAdvice() {}
 
     /** Returns the simulated journal or snapshot store for a plugin. */
     public static ActorRef plugin(Object persistence, String name, Config config) {
+        if (runsItself(persistence, name, config.atPath(name))) {
+            return null;
+        }
         replaces(name);
         return ActorHost.current() instanceof Host host
                 ? Plugins.create(host.database(), persistence, name, config)
@@ -35,6 +48,9 @@ public final class DatabaseAdvice {
      * @param name the path of the plugin's configuration
      */
     public static Object provider(Object registry, String name, Config overrides) {
+        if (runsItself(registry, name, overrides)) {
+            return null;
+        }
         replaces(name);
         return ActorHost.current() instanceof Host host
                 ? Plugins.createProvider(host.database(), registry, name, overrides)
@@ -56,6 +72,28 @@ public final class DatabaseAdvice {
         if (Activity.current() != null) {
             Activity.current().beginHandler();
         }
+    }
+
+    private static boolean runsItself(Object extension, String plugin, Config overrides) {
+        if (!(ActorHost.current() instanceof Host host) || !host.canRunPlugins()) {
+            return false;
+        }
+        Config all = overrides.withFallback(Internals.read(extension, ExtendedActorSystem.class).settings().config());
+        // The simulated queries would not see the events of a real journal.
+        String writer = plugin + ".write-plugin";
+        return pointsToDatabase(all, plugin) || all.hasPath(writer) && pointsToDatabase(all, all.getString(writer));
+    }
+
+    /** Returns true if the settings of a plugin, or of the pool that it shares, name a database of the scenario. */
+    private static boolean pointsToDatabase(Config all, String plugin) {
+        if (plugin.isEmpty()) {
+            return false;
+        }
+        String shared = plugin + ".use-shared-db";
+        String pool = all.hasPath(shared) ? all.getString(shared) : "";
+        String path = pool.isEmpty() ? plugin : SHARED_POOLS + pool;
+        return all.hasPath(path) && all.getConfig(path).entrySet().stream().anyMatch(
+                setting -> setting.getValue().unwrapped() instanceof String url && ServiceCalls.hasDatabase(url));
     }
 
     /** Tells the user that a plugin is not tested, unless the plugin is only a placeholder. */

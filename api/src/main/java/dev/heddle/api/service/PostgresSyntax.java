@@ -1,0 +1,61 @@
+package dev.heddle.api.service;
+
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Translations of the syntax that the JDBC journal needs, and that H2 lacks even in its mode for PostgreSQL. */
+final class PostgresSyntax {
+
+    private static final String LITERAL_OR_COMMENT = "'[^']*+'|--[^\\n]*+|/\\*.*?\\*/";
+    private static final Pattern CONCURRENT_INDEX = code("INDEX\\s+CONCURRENTLY\\b");
+    private static final Pattern SEQUENCE_OF_COLUMN = code("pg_get_serial_sequence\\('([^']+)',\\s*'([^']+)'\\)");
+    private static final Pattern TABLE =
+            code("CREATE\\s+TABLE\\s+(?:IF\\s+NOT\\s+EXISTS\\s+)?([\\w.\"]+)(?:" + LITERAL_OR_COMMENT + "|[^;])*+");
+    private static final Pattern SERIAL_COLUMN = code("([\\w\"]+)\\s+(BIG|SMALL|)SERIAL\\b");
+    private static final Pattern UNIQUE_INDEX =
+            code("CREATE\\s+UNIQUE\\s+INDEX\\s[^;(]*?\\bON\\s+([\\w.\"]+)\\s*(\\([\\w\"]+\\))(?=\\s*(;|$))");
+
+    private PostgresSyntax() {}
+
+    static String translate(String sql) {
+        String lower = sql.toLowerCase(Locale.ROOT);
+        if (!lower.contains("serial") && !lower.contains("index")) {
+            return sql;
+        }
+        String result = replace(sql, CONCURRENT_INDEX, index -> "INDEX");
+        result = replace(result, SEQUENCE_OF_COLUMN, call -> "'" + sequence(call.group(2), call.group(3)) + "'");
+        // In H2, a foreign key can refer to a unique constraint, but not to a unique index.
+        result = replace(result, UNIQUE_INDEX,
+                index -> index.group() + "; ALTER TABLE " + index.group(2) + " ADD UNIQUE " + index.group(3));
+        return replace(result, TABLE, PostgresSyntax::withSequences);
+    }
+
+    /** Gives each serial column a sequence with PostgreSQL's name. H2 hides the sequences of its own serial columns. */
+    private static String withSequences(MatchResult table) {
+        StringBuilder sequences = new StringBuilder();
+        String definition = replace(table.group(), SERIAL_COLUMN, column -> {
+            String name = sequence(table.group(2), column.group(2));
+            sequences.append("CREATE SEQUENCE IF NOT EXISTS ").append(name).append("; ");
+            return "%s %sINT DEFAULT NEXT VALUE FOR %s".formatted(column.group(2), column.group(3), name);
+        });
+        return sequences + definition;
+    }
+
+    private static String sequence(String table, String column) {
+        return (table + "_" + column + "_seq").replace("\"", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a pattern for {@link #replace}. Its first group matches the literals and comments to skip. */
+    private static Pattern code(String regex) {
+        return Pattern.compile("(" + LITERAL_OR_COMMENT + ")|(?<!\\w)" + regex,
+                Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    }
+
+    private static String replace(String sql, Pattern code, Function<MatchResult, String> replacement) {
+        return code.matcher(sql).replaceAll(
+                match -> Matcher.quoteReplacement(match.group(1) != null ? match.group() : replacement.apply(match)));
+    }
+}

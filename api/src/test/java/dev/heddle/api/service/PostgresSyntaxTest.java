@@ -1,0 +1,21 @@
+package dev.heddle.api.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+class PostgresSyntaxTest {
+
+    @Test
+    void givesASerialColumnASequenceThatStatementsCanName() {
+        assertEquals("CREATE SEQUENCE IF NOT EXISTS t_n_seq; CREATE TABLE t(n BIGINT DEFAULT NEXT VALUE FOR t_n_seq);",
+                PostgresSyntax.translate("CREATE TABLE t(n BIGSERIAL);"));
+        assertEquals("nextval('t_n_seq')", PostgresSyntax.translate("nextval(pg_get_serial_sequence('t', 'n'))"));
+    }
+
+    @Test
+    void leavesLiteralsCommentsAndNamesUnchanged() {
+        String sql = "CREATE TABLE t(a INT, -- a serial\n serial TEXT DEFAULT 'index concurrently'); SELECT serial";
+        assertEquals(sql, PostgresSyntax.translate(sql));
+    }
+}

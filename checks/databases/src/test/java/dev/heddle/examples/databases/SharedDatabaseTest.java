@@ -1,0 +1,124 @@
+package dev.heddle.examples.databases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.Heddle;
+import dev.heddle.api.Fault;
+import dev.heddle.api.Program;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.service.H2Database;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** Plain JDBC against an {@link H2Database}. */
+class SharedDatabaseTest {
+
+    private static final String URL = "jdbc:postgresql://db:5432/shop";
+    private static final String SCHEMA = """
+            CREATE TABLE stock (amount INT); INSERT INTO stock VALUES (0);
+            CREATE TABLE names (name VARCHAR PRIMARY KEY); CREATE TABLE done (node INT PRIMARY KEY)""";
+
+    private interface Work {
+        void run(Connection connection) throws Exception;
+    }
+
+    @Test
+    void waitsForARowUntilItsOwnerCommitsOrCrashes() {
+        Heddle.settings().seed(1).executions(40).check(() -> contending("UPDATE stock SET amount = amount + 1"));
+    }
+
+    @Test
+    void waitsForAKeyUntilItsOwnerCommitsOrCrashes() {
+        Heddle.settings().seed(1).executions(20)
+                .check(() -> contending("INSERT INTO names VALUES ('a') ON CONFLICT DO NOTHING"));
+    }
+
+    @Test
+    void rollsBackATransactionAfterItsTimeout() {
+        Heddle.settings().executions(1).check(() -> completing(1, connection -> {
+            Connection limited = DriverManager.getConnection(URL + "?options=-c%20transaction_timeout=3s");
+            limited.setAutoCommit(false);
+            writeSlowly(limited, "INSERT INTO names VALUES ('a')", 2);
+            writeSlowly(limited, "INSERT INTO names VALUES ('b')", 2);
+            assertThrows(SQLException.class, () -> writeSlowly(limited, "INSERT INTO names VALUES ('c')", 4));
+            assertEquals(2, connection.createStatement().executeUpdate("DELETE FROM names"));
+        }));
+    }
+
+    @Test
+    void endsTheRunAtAnUnsupportedStatementEvenIfItsFailureIsCaught() {
+        Throwable error = assertThrows(Throwable.class, () -> Heddle.settings().executions(1).check(
+                () -> completing(1, connection -> assertThrows(SQLException.class,
+                        () -> connection.prepareStatement("SELECT pg_advisory_lock(1)")))));
+        assertTrue(error.getMessage().contains("ran a statement that H2 does not support"), error.getMessage());
+    }
+
+    @Test
+    void servesTheDataSourceOfH2WithAnyPassword() {
+        Heddle.settings().executions(1).check(() -> {
+            var database = H2Database.at("jdbc:h2:mem:shop", SCHEMA);
+            return Scenario.processes(1, () -> {
+                JdbcDataSource source = new JdbcDataSource();
+                source.setURL(database.url());
+                source.getConnection("sa", "secret").createStatement().execute("INSERT INTO done VALUES (1)");
+                Thread.sleep(Long.MAX_VALUE);
+            }).uses(database).eventually("done", Duration.ofSeconds(1), s -> s.of(database).get("done").size() == 1);
+        });
+    }
+
+    @Test
+    void servesAProcessWhoseClassPathLacksH2() {
+        Heddle.settings().executions(2).check(() -> {
+            var database = H2Database.at(URL, SCHEMA);
+            var program = new Program(WithoutH2.class.getName(),
+                    List.of(location(WithoutH2.class), location(PGSimpleDataSource.class)));
+            return Scenario.processes(Scenario.process("shop", program)).uses(database)
+                    .eventually("done", Duration.ofSeconds(5), s -> s.of(database).get("done").size() == 1);
+        });
+    }
+
+    public static final class WithoutH2 {
+        public static void main(String[] arguments) throws Exception {
+            PGSimpleDataSource source = new PGSimpleDataSource();
+            source.setURL(URL);
+            source.getConnection().createStatement().execute("INSERT INTO done VALUES (1)");
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    private static Path location(Class<?> type) {
+        return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+    }
+
+    private static Scenario contending(String sql) {
+        return completing(3, connection -> writeSlowly(connection, sql, 5)).tolerates(Fault.CRASH);
+    }
+
+    private static void writeSlowly(Connection connection, String sql, int seconds) throws Exception {
+        connection.createStatement().execute(sql);
+        Thread.sleep(seconds * 1000L);
+        connection.commit();
+    }
+
+    /** Returns a scenario in which each node must complete some work. */
+    private static Scenario completing(int nodes, Work work) {
+        var database = H2Database.at(URL, SCHEMA);
+        return Scenario.processes(nodes, node -> {
+            Connection connection = DriverManager.getConnection("jdbc:postgresql://db/shop", "shop", "secret");
+            connection.setAutoCommit(false);
+            work.run(connection);
+            writeSlowly(connection, "INSERT INTO done VALUES (" + node + ") ON CONFLICT DO NOTHING", 0);
+            Thread.sleep(Long.MAX_VALUE);
+        }).uses(database).eventually("done", Duration.ofSeconds(30), s -> s.of(database).get("done").size() == nodes);
+    }
+}
