@@ -15,6 +15,11 @@ public enum Fault {
     OUTAGE,
     /** A node is asked to shut down, as by {@code SIGTERM}, and restarts. Needs processes. */
     SHUTDOWN,
+    /**
+     * The nodes restart with a new version one after another, and sometimes with the old one again, unless
+     * {@code weight("roll-back", 0)} is set. {@link Scenario#upgradesFrom} switches it on.
+     */
+    UPGRADE,
     /** A node does nothing for up to a minute, as in a long garbage collection. Needs simulated time. */
     PAUSE,
     /** The system starts without some nodes, which are added later. */

@@ -14,6 +14,8 @@ public final class Node {
     private boolean up;
     private boolean reserved;
     private boolean server;
+    private AppVersion deployed = AppVersion.ONLY;
+    private AppVersion version = AppVersion.ONLY;
     private Object handle;
     private long crashSeed;
     private boolean lostPower;
@@ -88,6 +90,21 @@ public final class Node {
     /** Makes the node {@linkplain #isServer a server} for all executions. */
     public void markAsServer() {
         server = true;
+    }
+
+    /** Returns the version with which the node last started. */
+    public AppVersion version() {
+        return version;
+    }
+
+    /** Returns the version with which the node will next start. */
+    public AppVersion deployed() {
+        return deployed;
+    }
+
+    /** Sets the version for the next start. A node that has two versions begins each execution with the old one. */
+    public void deploy(AppVersion next) {
+        deployed = next;
     }
 
     public NodeDisk disk() {
@@ -177,6 +194,8 @@ public final class Node {
     void wipe(Endpoint fresh, long seed) {
         endpoint = fresh;
         incarnation = 0;
+        deployed = deployed == AppVersion.NEW ? AppVersion.OLD : deployed;
+        version = deployed;
         lostPower = false;
         usesTcp = false;
         up = false;
@@ -197,6 +216,7 @@ public final class Node {
         up = true;
         reserved = false;
         incarnation++;
+        version = deployed;
         lostPower = false;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;

@@ -43,7 +43,8 @@ public final class Faults {
             Shutdown.KIND,
             SlowService.KIND,
             Outage.KIND,
-            ScaleOut.KIND);
+            ScaleOut.KIND,
+            Shutdown.Upgrade.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,

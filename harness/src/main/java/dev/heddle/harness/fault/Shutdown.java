@@ -1,11 +1,13 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
@@ -46,5 +48,65 @@ public record Shutdown(String node) implements NodeAction {
     @Override
     public void applyTo(World world, Node own) {
         ((NodeProcess) own.handle()).shutDown();
+    }
+
+    /** A shutdown after which the node starts with another version. A node that is down stays down. */
+    public record Upgrade(String node, AppVersion version) implements NodeAction {
+        public static final Move FORWARD = move("upgrade", AppVersion.NEW);
+        public static final Move BACK = move("roll-back", AppVersion.OLD);
+        public static final FaultKind KIND = new FaultKind(
+                "upgrade",
+                List.of(new Verb("upgrade n1", (form, rest) -> new Upgrade(form.name(rest), AppVersion.NEW)),
+                        new Verb("roll-back n1", (form, rest) -> new Upgrade(form.name(rest), AppVersion.OLD))),
+                List.of(FORWARD, BACK))
+                .harsh();
+
+        /** Returns a move without a weight, because a rollout chooses its actions in order. */
+        private static Move move(String name, AppVersion version) {
+            return new Move.WhileBusy(name, 0, 0) {
+                @Override
+                public int count(World world) {
+                    return candidates(world).size();
+                }
+
+                @Override
+                public Action at(World world, int i, Rng rng) {
+                    return candidates(world).get(i);
+                }
+
+                private List<Upgrade> candidates(World world) {
+                    return world.nodes().stream().map(node -> new Upgrade(node.name(), version))
+                            .filter(upgrade -> upgrade.possible(world)).toList();
+                }
+            };
+        }
+
+        @Override
+        public String line() {
+            return (version == AppVersion.NEW ? FORWARD : BACK).name() + " " + node;
+        }
+
+        @Override
+        public String words(UnaryOperator<String> shown) {
+            return node + (version == AppVersion.NEW ? " is upgraded to " : " is rolled back to ") + version.words();
+        }
+
+        @Override
+        public boolean possible(Node own) {
+            return own.deployed() != AppVersion.ONLY && own.deployed() != version;
+        }
+
+        @Override
+        public String hindrance(World world) {
+            return node + " has only one version, or " + version.words() + " is already deployed on it";
+        }
+
+        @Override
+        public void applyTo(World world, Node own) {
+            own.deploy(version);
+            if (own.handle() instanceof NodeProcess process) {
+                process.shutDown();
+            }
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Rollout;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.strategy.WarmUp;
@@ -30,7 +31,7 @@ public record NumberedExecution(long seed, long number) {
 
     /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
     enum Part {
-        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS
+        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS, ROLLOUT
     }
 
     /** Returns the generator for all choices of the strategy. */
@@ -74,6 +75,11 @@ public record NumberedExecution(long seed, long number) {
         WithEnd ending = WithEnd.of(preempting, phases, limits, settleMillis, settleShare);
         if (!simulated) {
             return new WarmUp(ending, phases, 0);
+        } else if (Rollout.appliesTo(coordinator.world(), settings)) {
+            WithEnd last = ending.settlingAt(limits.nanos(), limits);
+            Strategy timed = timed(last, preferences);
+            Strategy rest = few.map(faults -> faults.addedTo(timed)).orElse(timed);
+            return new WarmUp(new Rollout(rest, last, settings, rng(Part.ROLLOUT)), phases, 0);
         } else if (few.isPresent()) {
             WithEnd later = ending.settlingAt(few.get().nanos(), limits);
             return new WarmUp(few.get().addedTo(timed(later, preferences)), phases, 0);

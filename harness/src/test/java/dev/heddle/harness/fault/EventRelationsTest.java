@@ -35,6 +35,8 @@ class EventRelationsTest {
             hold n1/worker for 5ms;;
             crash n1;;
             shutdown n1;;
+            upgrade n1;;
+            roll-back n1;;
             fail-call n1 #2;;
             reserve n3;;
             add n3;; reserve n3

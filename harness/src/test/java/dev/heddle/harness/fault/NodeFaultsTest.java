@@ -176,7 +176,7 @@ class NodeFaultsTest {
         }
         assertEquals(
                 List.of("crash", "partition", "sever", "reset", "exception", "storage", "skew",
-                        "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),
+                        "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.event.Arrive;
@@ -70,6 +71,8 @@ class VocabularyTest {
             new Preempt("n1", "Cache.java:41", 3),
             new At(2_000_000, new Preempt("n1", "Cache.java:41", 1)),
             new Shutdown("n1"),
+            new Shutdown.Upgrade("n1", AppVersion.NEW),
+            new Shutdown.Upgrade("n1", AppVersion.OLD),
             new ScaleOut.Reserve("n3"),
             new ScaleOut.AddNode("n3"),
             new SlowService("n1", 6_000),

@@ -193,7 +193,8 @@ class RandomStrategyTest {
                         "crash", "power-loss", "crash-point", "power-loss-point", "recover", "cut",
                         "split",
                         "heal", "sever", "reset", "drop", "duplicate", "exception", "storage", "skew", "corrupt",
-                        "service", "fail-call", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out"),
+                        "service", "fail-call", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out",
+                        "upgrade", "roll-back"),
                 Strategies.moves());
         assertEquals("random", Strategies.all().get(0).id());
         assertEquals("partition", PartitionFault.KIND.id());

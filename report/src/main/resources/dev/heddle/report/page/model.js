@@ -3,7 +3,7 @@
 const data = JSON.parse(document.getElementById("data").textContent);
 const FAULTS = new Set(["crash", "cut", "sever", "partition", "reset", "drop", "duplicate", "corrupt", "throw",
   "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve",
-  "fail-call"]);
+  "fail-call", "upgrade", "roll-back"]);
 const MAX_ACTOR_COLUMNS = 8;
 
 /** Returns the kind of a message: the text before its payload. */

@@ -1,0 +1,105 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.delivery.Intervention;
+import dev.heddle.harness.delivery.NodeProcess;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.fault.Move;
+import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.fault.Shutdown.Upgrade;
+import dev.heddle.harness.random.LogUniform;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.world.World;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Upgrades the nodes one after another in a random order, and leaves commands and other faults to another strategy.
+ * Like an orchestrator, it goes on only when all running nodes serve again. Some rollouts turn back, midway or after
+ * the last node.
+ */
+public final class Rollout implements Strategy {
+    /** The share of rollouts that turn back. */
+    private static final double TURNS_BACK = 0.3;
+    /** The time for which the old version serves before the first node is replaced. */
+    private static final LogUniform FIRST_MILLIS = new LogUniform(2_000, 30_000);
+    /**
+     * The time for which all nodes serve before each further one. With less, every cluster with a singleton would meet
+     * a known defect of Akka (docs/finds.md), which the fault {@code shutdown} finds.
+     */
+    private static final LogUniform GAP_MILLIS = new LogUniform(20_000, 30_000);
+    private static final long UNPLANNED = Long.MAX_VALUE;
+
+    private final Strategy rest;
+    private final WithEnd end;
+    private final Rng rng;
+    private final boolean mayRollBack;
+    private final boolean turnsBack;
+    /** The direction of the next step, or null once the rollout is over. */
+    private Move move = Upgrade.FORWARD;
+    private long dueNanos = UNPLANNED;
+
+    /**
+     * @param rest a strategy in simulated time
+     * @param end the part of that strategy that ends its interventions
+     */
+    public Rollout(Strategy rest, WithEnd end, FuzzSettings settings, Rng rng) {
+        this.rest = rest;
+        this.end = end;
+        this.rng = rng;
+        mayRollBack = allows(settings, Upgrade.BACK);
+        turnsBack = rng.chance(TURNS_BACK) && mayRollBack;
+    }
+
+    /** Returns true if some node has two versions, and the user has not switched upgrades off. */
+    public static boolean appliesTo(World world, FuzzSettings settings) {
+        return settings.faults().contains(Upgrade.KIND) && allows(settings, Upgrade.FORWARD)
+                && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY);
+    }
+
+    private static boolean allows(FuzzSettings settings, Move move) {
+        return settings.weights().getOrDefault(move.name(), 1.0) > 0;
+    }
+
+    @Override
+    public Action choose(World world) {
+        Action other = rest.choose(world);
+        if (move == null || !world.readiness().reached() || world.readiness().booting() || end.isOver(world)) {
+            return other;
+        }
+        long now = world.nowNanos();
+        if (dueNanos == UNPLANNED && allServe(world)) {
+            LogUniform gaps =
+                    world.nodes().stream().anyMatch(node -> node.incarnation() > 1) ? GAP_MILLIS : FIRST_MILLIS;
+            dueNanos = TimeUnit.MILLISECONDS.toNanos(TimeUnit.NANOSECONDS.toMillis(now) + (long) gaps.next(rng));
+        }
+        long at = Math.max(now, dueNanos);
+        boolean due = at < world.time().nextNanos() && at - now < end.nanos() - world.readiness().elapsedNanos();
+        // The other strategy would choose the next event or the end again, but not a command or a fault.
+        if (!due || other instanceof Intervention timed && !(timed.action() instanceof Settle)) {
+            return other;
+        }
+        dueNanos = UNPLANNED;
+        if (move.count(world) == 0 && mayRollBack) {
+            // An earlier round has upgraded all nodes.
+            move = Upgrade.BACK;
+        }
+        return allServe(world) && move.count(world) > 0 ? new Intervention(at - World.EPOCH_NANOS, step(world)) : other;
+    }
+
+    private static boolean allServe(World world) {
+        return world.nodes().stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
+                node -> node.version() == node.deployed() && ((NodeProcess) node.handle()).isServing());
+    }
+
+    private Action step(World world) {
+        int left = move.count(world);
+        Action action = move.at(world, rng.nextInt(left), rng);
+        world.history().choseFault(move.name());
+        if (turnsBack && move == Upgrade.FORWARD && rng.nextInt(left) == 0) {
+            move = Upgrade.BACK;
+        } else if (left == 1) {
+            move = null;
+        }
+        return action;
+    }
+}
