@@ -49,6 +49,14 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return with(copy -> copy.hosts.add(Objects.requireNonNull(hostName, "hostName")));
     }
 
+    /**
+     * Lets the process begin with an old version, which gets the same arguments, properties and environment; see
+     * {@link Scenario#upgradesFrom}.
+     */
+    public ProcessSpec upgradedFrom(Program old) {
+        return with(copy -> copy.old = Objects.requireNonNull(old, "old"));
+    }
+
     ProcessSpec with(Consumer<ProcessSettings> change) {
         ProcessSettings copy = settings.copy();
         change.accept(copy);

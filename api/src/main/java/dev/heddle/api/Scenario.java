@@ -150,6 +150,22 @@ public final class Scenario {
     }
 
     /**
+     * Tests a rolling upgrade. All processes but the servers begin with an old version, and restart one after another
+     * with their own main method, which is the new version. Files and journals stay. Some executions roll back, unless
+     * {@code weight("roll-back", 0)} is set. {@link ProcessSpec#upgradedFrom} overrides this for one process.
+     *
+     * @throws IllegalArgumentException if the nodes are no processes
+     */
+    public Scenario upgradesFrom(Program old) {
+        if (!definition.hasProcesses()) {
+            throw new IllegalArgumentException(
+                    "upgradesFrom needs nodes that are processes; create the scenario with Scenario.processes(…)");
+        }
+        definition.old = Objects.requireNonNull(old, "old");
+        return this;
+    }
+
+    /**
      * Runs Akka's own transport, Artery, on the simulated TCP. It is slower than Heddle's transport, and its traces do
      * not show messages. Use it to confirm a find. Needs processes.
      */

@@ -26,7 +26,11 @@ public interface States {
     /** Returns the number of times that a node, which must be an actor, has crashed and restarted. */
     int crashes(NodeSpec<?> node);
 
-    /** Returns the running actors, or states of persistent actors, of this type on all nodes. */
+    /**
+     * Returns the running actors, or states of persistent actors, of this type on all nodes. Those of a {@link Program}
+     * are found by the name of the type, and can always be counted. Reading one returns a copy, and ends the search
+     * unless it is a value with the same fields in both class paths.
+     */
     <T> List<T> all(Class<T> type);
 
     /** Returns the answers of a type that clients have received so far, the oldest first. */

@@ -2,38 +2,56 @@ package dev.heddle.system;
 
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Program;
+import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.api.internal.command.Addresses;
+import dev.heddle.api.internal.command.Translation;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.process.Installation;
+import dev.heddle.system.process.NodeVersions;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Prepares the class paths of a scenario's processes. */
 final class Installations {
     private final DefinedScenario scenario;
+    private final Addresses addresses;
     private final Installation own;
     private final Map<List<Object>, Installation> programs = new HashMap<>();
 
     /** @param plugin the plug-in of the scenario's class path */
     Installations(DefinedScenario scenario, Plugin plugin) {
         this.scenario = scenario;
+        addresses = plugin.addresses();
         own = new Installation(
                 scenario.loader(), plugin.prepareProcesses(scenario.definition(), scenario.loader()), null);
     }
 
     /**
-     * Returns the installation of each node.
+     * Returns the installations of each node.
      *
      * @throws IllegalArgumentException if a program cannot be loaded
      */
-    List<Installation> ofNodes() {
-        return scenario.definition().specs().stream().map(node -> of(node, ProcessSettings.of(node).program)).toList();
+    List<NodeVersions> ofNodes() {
+        return IntStream.range(0, scenario.definition().specs().size()).mapToObj(this::versions).toList();
+    }
+
+    private NodeVersions versions(int index) {
+        Definition definition = scenario.definition();
+        NodeSpec<?> node = definition.specs().get(index);
+        Installation current = of(node, definition.process(index).program);
+        boolean hasActors =
+                current == own ? addresses != Addresses.NONE : definition.translation(current.loader()) != null;
+        definition.outsideCluster.set(index, definition.process(index).server || !hasActors);
+        Program old = definition.oldVersion(index);
+        return new NodeVersions(current, old == null ? null : of(node, old));
     }
 
     private Installation of(NodeSpec<?> node, Program program) {
@@ -51,8 +69,13 @@ final class Installations {
         TargetClassPath classes = SimulatedJvm.outside(
                 () -> TargetClassPath.ofProgram(scenario.loader(), program.classPath(), program.mainClass(), server));
         Method main = SimulatedJvm.outside(() -> mainMethod(classes, program.mainClass()));
+        Plugin plugin = Plugin.of(classes);
+        if (plugin.addresses() != Addresses.NONE) {
+            scenario.definition().translations
+                    .add(new Translation(scenario.loader(), addresses, classes.loader(), plugin.addresses()));
+        }
         return new Installation(classes.loader(),
-                Plugin.of(classes).prepareProcesses(scenario.definition(), classes.loader()),
+                plugin.prepareProcesses(scenario.definition(), classes.loader()),
                 arguments -> call(main, arguments));
     }
 

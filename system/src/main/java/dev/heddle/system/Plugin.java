@@ -5,13 +5,11 @@ import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.Resident;
 import dev.heddle.system.scenario.DefinedScenario;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** An actor library, as a plug-in of the processes under test. The defaults describe processes without one. */
@@ -50,8 +48,8 @@ public interface Plugin {
      *
      * @throws IllegalArgumentException if the library's settings are invalid
      */
-    default BiFunction<World, SimulatedJvm, Deployment> prepareProcesses(Definition scenario, ClassLoader loader) {
-        return (world, jvm) -> host -> new Resident() {};
+    default Function<World, Deployment> prepareProcesses(Definition scenario, ClassLoader loader) {
+        return world -> host -> new Resident() {};
     }
 
     /** Called for each new process whose main thread runs tests. */

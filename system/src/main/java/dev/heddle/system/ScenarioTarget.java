@@ -14,7 +14,7 @@ import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
-import dev.heddle.system.process.Installation;
+import dev.heddle.system.process.NodeVersions;
 import dev.heddle.system.process.ProcessSystem;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.List;
@@ -35,7 +35,7 @@ final class ScenarioTarget implements Target {
         definition.clientCommands().complete(scenario.loader(), plugin.addresses());
         commands = definition.commands();
         if (definition.hasProcesses()) {
-            List<Installation> installations = new Installations(scenario, plugin).ofNodes();
+            List<NodeVersions> installations = new Installations(scenario, plugin).ofNodes();
             systems = world -> new ProcessSystem(scenario, world, installations);
         } else {
             systems = plugin.prepareActors(scenario);

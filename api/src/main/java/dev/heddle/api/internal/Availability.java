@@ -89,11 +89,12 @@ public record Availability(Definition scenario, Duration limit,
 
         /** Returns true if most nodes are members that reach each other, and no other running node reaches them. */
         private boolean hasHealthyMajority(Cluster cluster, List<ProcessView> views) {
-            int[] running = IntStream.range(0, cluster.size()).filter(node -> views.get(node) != null).toArray();
+            int[] members = IntStream.range(0, cluster.size()).filter(scenario::canBeMember).toArray();
+            int[] running = IntStream.of(members).filter(node -> views.get(node) != null).toArray();
             return IntStream.of(running).anyMatch(one -> {
                 int[] group = IntStream.of(running).filter(other -> cluster.connected(one, other)).toArray();
                 return IntStream.of(group).filter(node -> views.get(node).isUp(cluster.name(node))).count() * 2
-                        > cluster.size()
+                        > members.length
                         && IntStream.of(group)
                                 .allMatch(from -> IntStream.of(running)
                                         .allMatch(to -> cluster.connected(from, to) == cluster.connected(one, to)

@@ -5,6 +5,9 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.Draws;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.internal.command.Addresses;
+import dev.heddle.api.internal.command.Translation;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.schedule.ObjectText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** The commands that the clients of a scenario send. */
 public final class ClientCommands {
+    /** The end of the text of an answer that does not fit the scenario's class of the same name. */
+    private static final String MISFIT = " (of another version)";
+
     private final List<CommandSource> sources = new ArrayList<>();
     private BiFunction<Draws, Client, ?> probe;
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
@@ -87,6 +93,34 @@ public final class ClientCommands {
 
     /** Parses an answer. With custom commands, returns the text unchanged. */
     public Object answer(String text) {
+        requireFit(text);
         return all() instanceof DrawnCommands drawn ? drawn.read(text) : text;
+    }
+
+    /** Returns the text of an answer that a program with its own class path has given. */
+    public String response(Object answer, Translation translation) {
+        Object own = answer;
+        try {
+            own = translation.toScenario(answer, nobody::address);
+        } catch (IllegalArgumentException e) {
+            if (translation.isKnownToScenario(answer) && !(commands instanceof DrawnCommands)) {
+                throw misfit(ObjectText.of(answer));
+            } else if (translation.isKnownToScenario(answer) && translation.isValue(answer)) {
+                return ObjectText.of(answer) + MISFIT;
+            }
+        }
+        return commands.response(own);
+    }
+
+    /** Ends the search before a property misreads the text of an answer, which may be null. */
+    static void requireFit(String answer) {
+        if (answer != null && answer.endsWith(MISFIT)) {
+            throw misfit(answer);
+        }
+    }
+
+    private static HookError misfit(String answer) {
+        return HookError.wrong("the scenario", "reads the answer " + answer + ", which cannot be copied to its own"
+                + " class of that name; use answers that are the same in all versions, such as strings or HTTP");
     }
 }

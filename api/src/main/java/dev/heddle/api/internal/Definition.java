@@ -4,11 +4,14 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.Corruptions;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.Program;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Service;
 import dev.heddle.api.States;
+import dev.heddle.api.internal.command.Translation;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Shutdown.Upgrade;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
@@ -18,6 +21,7 @@ import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.world.ServerFaults;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The settings that a {@link Scenario} collects. The scenario writes the fields, and the system reads them. */
@@ -41,6 +46,9 @@ public final class Definition {
 
     /** The approximate time in which a cluster with default settings removes a crashed node. */
     private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
+
+    /** The time that the default length adds for each node that is upgraded. */
+    private static final Duration UPGRADE_TIME = Duration.ofSeconds(40);
 
     /** The stand-ins that the running scenario method has created, or null outside of such a method. */
     private static final ThreadLocal<List<Service<?>>> STAND_INS = new ThreadLocal<>();
@@ -59,6 +67,12 @@ public final class Definition {
     /** True if all nodes run the same code with the same settings, so that they cannot choose their own addresses. */
     public boolean identicalNodes;
     public boolean realRemoting;
+    /** The old version of the application's processes that name none of their own, or null. */
+    public Program old;
+    /** The indexes of the servers, and of the programs without an actor library. */
+    public final BitSet outsideCluster = new BitSet();
+    /** The translations for the programs with an actor library. */
+    public final List<Translation> translations = new ArrayList<>();
     public int clients = DEFAULT_CLIENTS;
     public Timing timing = Timing.SIMULATED;
     public int maxCommands = Preferences.DEFAULT.commands();
@@ -133,6 +147,26 @@ public final class Definition {
     /** Returns the settings of the process with an index. */
     public ProcessSettings process(int node) {
         return ProcessSettings.of(specs.get(node));
+    }
+
+    /** Returns the version that a process runs until it is upgraded, or null if it has only one. */
+    public Program oldVersion(int node) {
+        return process(node).old != null || process(node).server ? process(node).old : old;
+    }
+
+    /** Returns true if a node counts for the application's cluster: for its discovery, its seeds and its majority. */
+    public boolean canBeMember(int node) {
+        return !outsideCluster.get(node);
+    }
+
+    /** Returns the translation for the objects of a program's class loader, or null for any other loader. */
+    public Translation translation(ClassLoader loader) {
+        for (Translation translation : translations) {
+            if (translation.programLoader() == loader) {
+                return translation;
+            }
+        }
+        return null;
     }
 
     /** Returns the settings of a scenario, which has no public method for them. */
@@ -228,6 +262,17 @@ public final class Definition {
         if (hasProcesses()) {
             realRemoting |= setup.option("remoting", "Heddle's fast transport, or Akka's own on the simulated TCP",
                     Remoting.FAST) == Remoting.REAL;
+            prepareUpgrades();
+        }
+    }
+
+    private void prepareUpgrades() {
+        long upgraded = IntStream.range(0, specs.size()).filter(node -> oldVersion(node) != null).count();
+        if (upgraded > 0) {
+            tolerates.add(Upgrade.KIND);
+            if (limits == PROCESS_LIMITS) {
+                limits = Limits.ofTime(UPGRADE_TIME.multipliedBy(upgraded).plusNanos(limits.nanos()));
+            }
         }
     }
 

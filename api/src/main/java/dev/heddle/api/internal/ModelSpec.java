@@ -33,6 +33,7 @@ public final class ModelSpec<S> implements SequentialSpec<S> {
         }
         Object message = messages.computeIfAbsent(
                 command, text -> scenario.commands().message(text, scenario.commands.nobody()));
+        ClientCommands.requireFit(answer);
         return model.step(state, message, answer);
     }
 }

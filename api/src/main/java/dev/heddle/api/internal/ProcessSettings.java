@@ -22,6 +22,8 @@ public final class ProcessSettings {
     public final List<String> arguments = new ArrayList<>();
     /** The program, or null if the process has the scenario's class path. */
     public Program program;
+    /** The version that runs until the node is upgraded, or null if there is only one. */
+    public Program old;
     /** The code that starts the process, or null for the main method of the {@link #program}. */
     public ApplicationMain.WithArguments main;
     public boolean server;
@@ -53,6 +55,7 @@ public final class ProcessSettings {
         copy.hosts.addAll(hosts);
         copy.arguments.addAll(arguments);
         copy.program = program;
+        copy.old = old;
         copy.main = main;
         copy.server = server;
         copy.companion = companion;

@@ -4,10 +4,14 @@ import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Service;
 import dev.heddle.api.StandIn;
 import dev.heddle.api.States;
+import dev.heddle.api.internal.command.Translation;
+import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,16 +132,20 @@ public final class ReadStates implements States {
 
     @Override
     public <T> List<T> all(Class<T> type) {
-        List<T> found = new ArrayList<>();
+        List<Supplier<Object>> found = new ArrayList<>();
+        boolean copies = false;
         for (int node = 0; node < nodes.size(); node++) {
             NodeView view = cluster.view(node);
             List<Object> actors = view instanceof ProcessView own ? own.objects()
                     : view instanceof ActorView actor ? List.of(actor.state())
                             : List.of();
             for (Object actor : Stream.concat(actors.stream(), cluster.otherActors(node).stream()).toList()) {
-                if (type.isInstance(actor)) {
+                boolean own = type.isInstance(actor);
+                if (own || translation(actor) != null && Scala.isA(actor.getClass(), type.getName())) {
                     requireBetweenHandlers(node, actor);
-                    found.add(type.cast(actor));
+                    String name = nodes.get(node);
+                    found.add(() -> own ? actor : copy(actor, name));
+                    copies |= !own;
                     read.put(type.getSimpleName() + " on " + nodes.get(node), new ActorView(actor, actor, 1));
                 }
             }
@@ -145,15 +153,53 @@ public final class ReadStates implements States {
         if (subjects != null) {
             subjects.sought(type, !found.isEmpty(), cluster);
         }
-        return found;
+        List<T> lazy = lazily(type, found);
+        return copies ? lazy : new ArrayList<>(lazy);
     }
 
-    /** Returns the views of the running processes, by the names of their nodes. */
-    public Map<String, ProcessView> processes() {
-        Map<String, ProcessView> views = new LinkedHashMap<>();
+    /** Returns a list that can be counted even if its elements cannot be read. */
+    private static <T> List<T> lazily(Class<T> type, List<Supplier<Object>> found) {
+        return new AbstractList<>() {
+            @Override
+            public T get(int index) {
+                return type.cast(found.get(index).get());
+            }
+
+            @Override
+            public int size() {
+                return found.size();
+            }
+        };
+    }
+
+    /** Returns the translation for an object of a program with its own class path, or null for other objects. */
+    private Translation translation(Object object) {
+        return object == null ? null : history.scenario().translation(object.getClass().getClassLoader());
+    }
+
+    private Object copy(Object state, String node) {
+        try {
+            return translation(state).toScenario(state, reference -> {
+                throw new IllegalArgumentException("it refers to an actor");
+            });
+        } catch (IllegalArgumentException e) {
+            throw HookError.wrong("a property", "reads the " + state.getClass().getSimpleName() + " on " + node
+                    + ", which has another class path and cannot be copied (" + e.getMessage().split(";")[0]
+                    + "); only count such actors, or check the answers to clients");
+        }
+    }
+
+    /** Records a limit of the check, which the result of the search shows. */
+    public void notCovered(String text) {
+        cluster.remark(new Remark(Remark.Topic.SOUGHT, text));
+    }
+
+    /** Returns the views of the running processes that can be members of a cluster, by the names of their nodes. */
+    public <V extends ProcessView> Map<String, V> members(Class<V> type) {
+        Map<String, V> views = new LinkedHashMap<>();
         for (int node = 0; node < nodes.size(); node++) {
-            if (cluster.view(node) instanceof ProcessView view) {
-                views.put(nodes.get(node), view);
+            if (history.scenario().canBeMember(node) && type.isInstance(cluster.view(node))) {
+                views.put(nodes.get(node), type.cast(cluster.view(node)));
             }
         }
         return views;

@@ -3,7 +3,6 @@ package dev.heddle.akka;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.heddle.akka.actor.ActorClient;
-import dev.heddle.akka.cluster.OneAtATime;
 import dev.heddle.akka.process.ActorDeployment;
 import dev.heddle.akka.process.ScenarioSettings;
 import dev.heddle.akka.process.TestHost;
@@ -13,12 +12,11 @@ import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.Plugin;
+import dev.heddle.system.cluster.OneAtATime;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.scenario.DefinedScenario;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -45,7 +43,7 @@ public final class ActorPlugin implements Plugin {
     }
 
     @Override
-    public BiFunction<World, SimulatedJvm, Deployment> prepareProcesses(Definition definition, ClassLoader loader) {
+    public Function<World, Deployment> prepareProcesses(Definition definition, ClassLoader loader) {
         if (definition.launcher != null
                 && loader.getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
             throw new IllegalArgumentException("the scenario is a cluster, but the class path has no"
@@ -55,7 +53,7 @@ public final class ActorPlugin implements Plugin {
             definition.invariants.addAll(0, OneAtATime.ALL);
         }
         Config overrides = read(() -> ScenarioSettings.ofProcesses(definition));
-        return (world, jvm) -> new ActorDeployment(definition, overrides, world, jvm);
+        return world -> new ActorDeployment(definition, overrides, world);
     }
 
     @Override

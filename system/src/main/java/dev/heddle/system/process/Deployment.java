@@ -1,12 +1,8 @@
 package dev.heddle.system.process;
 
-/** The part of a plug-in that all processes of a system share. */
+/** The part of a plug-in that the processes of one class path share. */
 @FunctionalInterface
 public interface Deployment {
-
     /** Returns the plug-in's part of a new process. */
     Resident start(ProcessHost host);
-
-    /** Forgets the last execution. */
-    default void reset() {}
 }

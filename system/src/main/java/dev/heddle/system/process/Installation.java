@@ -2,8 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedJvm;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * A class path from which processes start.
@@ -12,4 +11,4 @@ import java.util.function.BiFunction;
  * @param main the main method of a program, or null for the scenario's class path
  */
 public record Installation(
-        ClassLoader loader, BiFunction<World, SimulatedJvm, Deployment> plugin, ApplicationMain.WithArguments main) {}
+        ClassLoader loader, Function<World, Deployment> plugin, ApplicationMain.WithArguments main) {}

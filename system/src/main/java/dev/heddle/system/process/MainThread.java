@@ -3,11 +3,13 @@ package dev.heddle.system.process;
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
 import java.nio.file.Files;
@@ -43,6 +45,10 @@ final class MainThread {
     }
 
     void start() {
+        host.launched = true;
+        if (node.version() != AppVersion.ONLY) {
+            port.log().notes().add(Note.Kind.EVENT, "starts " + node.version().words(), "");
+        }
         host.process().startMain(this::run);
     }
 
@@ -55,7 +61,7 @@ final class MainThread {
             Files.createDirectories(path.getParent());
             Files.writeString(path, file.getValue());
         }
-        if (scenario.launcher != null && settings.program == null) {
+        if (scenario.launcher != null && settings.program == null && node.version() != AppVersion.OLD) {
             return scenario.launcher.get();
         }
         reception.open();

@@ -1,18 +1,24 @@
 package dev.heddle.system.process;
 
+import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.concurrent.TimeUnit;
 
 /** One process of a node, with its life cycle. The node restarts when the process has ended, as a pod does. */
-public final class ProcessHost {
+public final class ProcessHost implements NodeProcess {
 
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     final Resident resident;
     private final SimulatedProcess process;
     private final World world;
+    private final ClusterEnvironment cluster;
+    /** True once the main method has been called. */
+    boolean launched;
     private boolean starting = true;
     /** True once the process has been asked to end. */
     private boolean signaled;
@@ -31,15 +37,25 @@ public final class ProcessHost {
         WAITING, RUNNING, ENDED
     }
 
-    ProcessHost(SimulatedProcess process, World world, Deployment deployment) {
+    ProcessHost(SimulatedProcess process, World world, Deployment deployment, ClusterEnvironment cluster) {
         this.process = process;
         this.world = world;
+        this.cluster = cluster;
         resident = deployment.start(this);
         process.onThreadEnd(this::restartIfEnded);
     }
 
     public SimulatedProcess process() {
         return process;
+    }
+
+    public ClusterEnvironment cluster() {
+        return cluster;
+    }
+
+    /** Returns the client with a name. */
+    public Endpoint client(String name) {
+        return world.client(name);
     }
 
     /** Returns true while the start-up code runs. */
@@ -72,8 +88,13 @@ public final class ProcessHost {
         }
     }
 
-    /** Asks the process to end, as the signal {@code SIGTERM} does. */
-    void shutDown() {
+    @Override
+    public boolean isServing() {
+        return launched && !signaled && !ending && resident.hasJoined();
+    }
+
+    @Override
+    public void shutDown() {
         later("SIGTERM", 0, () -> {
             signaled = true;
             runHooks();

@@ -1,15 +1,16 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.cluster.ClusterEnvironment;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A system under test in which each node is a process that runs the application's start-up code. */
 public final class ProcessSystem extends ScenarioSystem {
@@ -31,15 +33,17 @@ public final class ProcessSystem extends ScenarioSystem {
     /** The running process of each node, or null. */
     private final ProcessHost[] hosts;
     private final Reception[] receptions;
-    private final List<Installation> installations;
+    private final List<NodeVersions> installations;
     private final Map<Installation, Deployment> deployments = new IdentityHashMap<>();
     private final Servers servers;
+    private final UpgradeRemarks upgrades;
+    private ClusterEnvironment cluster;
 
     /** The time for which the next process of each node has to wait. */
     private final long[] pauseNanos;
 
-    /** @param installations the class path of each node */
-    public ProcessSystem(DefinedScenario scenario, World world, List<Installation> installations) {
+    /** @param installations the class paths of each node */
+    public ProcessSystem(DefinedScenario scenario, World world, List<NodeVersions> installations) {
         super(scenario, world);
         if (!world.simulated() || world.udp()) {
             throw HookError.wrong("the scenario", "has processes, which need simulated time and the"
@@ -49,8 +53,13 @@ public final class ProcessSystem extends ScenarioSystem {
         receptions = new Reception[world.size()];
         pauseNanos = new long[world.size()];
         servers = new Servers(definition, world, jvm.tcp());
+        upgrades = new UpgradeRemarks(world, commands != null);
         this.installations = installations;
-        installations.forEach(one -> deployments.computeIfAbsent(one, unknown -> one.plugin().apply(world, jvm)));
+        cluster = new ClusterEnvironment(definition, world, jvm.tcp());
+        world.nodes().stream().filter(node -> installations.get(node.index()).old() != null)
+                .forEach(node -> node.deploy(AppVersion.OLD));
+        installations.stream().flatMap(node -> Stream.of(node.current(), node.old())).filter(Objects::nonNull)
+                .forEach(one -> deployments.computeIfAbsent(one, unknown -> one.plugin().apply(world)));
     }
 
     @Override
@@ -58,16 +67,17 @@ public final class ProcessSystem extends ScenarioSystem {
         long seed = world.port().random().nextLong();
         SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
         ProcessSettings settings = definition.process(node.index());
-        Installation installation = installations.get(node.index());
+        Installation installation = installations.get(node.index()).of(node.version());
         process.loadsFrom(installation.loader());
         process.runsAlone(settings.environment);
         settings.hosts.forEach(name -> jvm.tcp().name(node, name));
-        ProcessHost host = new ProcessHost(process, world, deployments.get(installation));
+        ProcessHost host = new ProcessHost(process, world, deployments.get(installation), cluster);
         hosts[node.index()] = host;
         receptions[node.index()] = new Reception(host, definition);
         MainThread main = new MainThread(host, receptions[node.index()], definition,
-                Objects.requireNonNullElse(settings.main, installation.main()));
-        node.handle((NodeProcess) host::shutDown);
+                settings.main == null || node.version() == AppVersion.OLD ? installation.main() : settings.main);
+        node.handle(host);
+        upgrades.started(node);
         process.onExit((status, orderly) -> {
             main.exits(status);
             if (orderly) {
@@ -98,6 +108,7 @@ public final class ProcessSystem extends ScenarioSystem {
     protected Message message(Endpoint client, Node node, String text, int operation) {
         // Parse the text now, so that an invalid command is refused even if the node is down.
         contents(text, definition.clientCommands().nobody());
+        upgrades.commandSent();
         String path = receiver(text);
         return new CommandMessage(client, node.endpoint(), text, arrived -> receptions[node.index()]
                 .accept(new ArrivedCommand(arrived, path, sender -> contents(text, sender), world.nowNanos())));
@@ -129,7 +140,7 @@ public final class ProcessSystem extends ScenarioSystem {
         Arrays.fill(pauseNanos, 0);
         services.reset();
         servers.reset();
-        deployments.values().forEach(Deployment::reset);
+        cluster = new ClusterEnvironment(definition, world, jvm.tcp());
         close();
     }
 

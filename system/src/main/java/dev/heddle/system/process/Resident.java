@@ -13,6 +13,11 @@ public interface Resident {
     /** Called when the start-up code has returned, with its result or null. */
     default void started(Object result) {}
 
+    /** Returns false if the process belongs to a group, and is not a full member of it now. */
+    default boolean hasJoined() {
+        return true;
+    }
+
     /** Returns true while the process leaves its group, so that failures are expected and lead to a restart. */
     default boolean isLeaving() {
         return false;

@@ -74,8 +74,12 @@ public final class CommandText {
      * @throws IllegalArgumentException if there is no such command; the message names the position and the reason
      */
     public Object read(String text, Function<Class<?>, Object> client) {
-        return isPlain(text) ? text
-                : new CommandReader(names, addresses, client).read(Expression.parse(text), Object.class);
+        return isPlain(text) ? text : readObject(text, client);
+    }
+
+    /** Parses a text that is known not to be an unquoted string. */
+    Object readObject(String text, Function<Class<?>, Object> client) {
+        return new CommandReader(names, addresses, client).read(Expression.parse(text), Object.class);
     }
 
     /** Returns true if the text is an unquoted string, that is, cannot be mistaken for another command. */

@@ -7,13 +7,14 @@ import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import dev.heddle.system.cluster.KnownMembers;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the class path. */
-public final class MemberList {
+public final class MemberList implements KnownMembers {
 
     /** The empty list, for a system without a cluster. */
     public static final MemberList NONE = new MemberList(null, null);
@@ -59,26 +60,32 @@ public final class MemberList {
         return StreamSupport.stream(state.getMembers().spliterator(), false);
     }
 
+    @Override
+    public boolean exists() {
+        return state != null;
+    }
+
+    @Override
     public boolean isEmpty() {
         return state == null || !state.getMembers().iterator().hasNext();
     }
 
-    /** Returns the names of the members that count for the split-brain resolver. */
+    @Override
     public List<String> voting() {
         return isEmpty() ? List.of() : members()
                 .filter(member -> member.status() == MemberStatus.up() || member.status() == MemberStatus.leaving())
                 .map(member -> names.apply(member.address())).toList();
     }
 
-    /** Returns the number of members that are up and reachable. */
-    long reachable() {
+    @Override
+    public long reachable() {
         return isEmpty() ? 0 : members()
                 .filter(member -> member.status() == MemberStatus.up() && !state.getUnreachable().contains(member))
                 .count();
     }
 
-    /** Returns a text for each member, such as {@code n2 Up unreachable}. */
-    List<String> describe() {
+    @Override
+    public List<String> describe() {
         return isEmpty() ? List.of() : members().map(member -> names.apply(member.address()) + " " + member.status()
                 + (state.getUnreachable().contains(member) ? " unreachable" : "")).toList();
     }

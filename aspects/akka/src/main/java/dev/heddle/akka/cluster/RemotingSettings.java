@@ -1,11 +1,12 @@
 package dev.heddle.akka.cluster;
 
 import akka.actor.ActorPath;
-import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.remote.artery.ArterySettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.heddle.akka.internal.Conversions;
+import dev.heddle.system.cluster.SystemAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -43,25 +44,26 @@ public final class RemotingSettings {
     }
 
     /** Returns the configured address. Its host is empty if it is left to the machine, and its port may be 0. */
-    public Address address(String systemName) {
+    public SystemAddress address(String systemName) {
         Config own = remote.getConfig(artery ? "artery.canonical" : "classic.netty.tcp");
         String host = own.getString("hostname");
-        return new Address(
+        return new SystemAddress(
                 "akka" + (artery ? "" : ".tcp"), systemName, host.startsWith("<") ? "" : host, own.getInt("port"));
     }
 
     /** Returns the settings that give an actor system an address. */
-    public Config with(Address address) {
-        String own = "{ hostname = \"" + address.host().get() + "\", port = " + address.port().get() + " }";
+    public Config with(SystemAddress address) {
+        String own = "{ hostname = \"" + address.host() + "\", port = " + address.port() + " }";
         return ConfigFactory.parseString("akka { remote." + (artery
                 ? "artery { canonical " + own + ", bind { hostname = \"\", port = \"\" } }"
                 : "classic.netty.tcp " + own) + " }");
     }
 
     /** Returns the addresses of the cluster's seed nodes; none if there is no cluster. */
-    public List<Address> seedNodes() {
+    public List<SystemAddress> seedNodes() {
         return library.hasPath("cluster.seed-nodes")
-                ? library.getStringList("cluster.seed-nodes").stream().map(AddressFromURIString::parse).toList()
+                ? library.getStringList("cluster.seed-nodes").stream().map(AddressFromURIString::parse)
+                        .map(Conversions::shared).toList()
                 : List.of();
     }
 

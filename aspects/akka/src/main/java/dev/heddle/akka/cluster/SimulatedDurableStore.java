@@ -8,23 +8,23 @@ import akka.cluster.ddata.DurableStore.LoadAllCompleted$;
 import akka.cluster.ddata.DurableStore.LoadData;
 import akka.cluster.ddata.DurableStore.Store;
 import akka.cluster.ddata.DurableStore.StoreReply;
-import akka.remote.MessageSerializer;
-import akka.remote.WireFormats.SerializedMessage;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.internal.Payloads;
+import dev.heddle.system.journal.StoredObject;
 import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
 /** Stores the durable part of Akka's distributed data on the node's simulated disk instead of in files. */
 public final class SimulatedDurableStore extends AbstractActor {
     private final ExtendedActorSystem system = (ExtendedActorSystem) getContext().getSystem();
-    private final Map<String, Object> data;
+    private final Map<String, StoredObject> data;
 
     /** An {@link ActorHost} whose node has a disk. */
     public interface Host {
 
         /** Returns the serialized entries of a store. They survive crashes. */
-        Map<String, Object> durableData(String store);
+        Map<String, StoredObject> durableData(String store);
     }
 
     /** Called by Akka, which passes the settings of the store that this one replaces. */
@@ -43,14 +43,14 @@ public final class SimulatedDurableStore extends AbstractActor {
     private void load() {
         data.forEach((key, value) -> {
             DurableDataEnvelope loaded =
-                    (DurableDataEnvelope) MessageSerializer.deserialize(system, (SerializedMessage) value);
+                    (DurableDataEnvelope) Payloads.read(system, value, () -> "the durable data " + key);
             getSender().tell(new LoadData(new Map1<>(key, loaded)), getSelf());
         });
         getSender().tell(LoadAllCompleted$.MODULE$, getSelf());
     }
 
     private void store(Store request) {
-        data.put(request.key(), MessageSerializer.serialize(system, request.data()));
+        data.put(request.key(), Payloads.serialized(system, request.data()));
         if (request.reply().isDefined()) {
             StoreReply reply = request.reply().get();
             reply.replyTo().tell(reply.successMsg(), getSelf());

@@ -31,7 +31,12 @@ import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import akka.serialization.Serialization;
 import akka.serialization.Serialization$;
+import dev.heddle.akka.internal.Conversions;
+import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.system.cluster.RemoteSystem;
+import dev.heddle.system.cluster.SystemAddress;
+import dev.heddle.system.journal.StoredObject;
 import java.net.BindException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,8 +55,9 @@ import scala.concurrent.Future;
  * <p>Like Artery, it never loses system messages unless the receiver crashes, and refuses messages from quarantined
  * nodes.
  */
-public final class SimulatedTransport extends RemoteTransport {
+public final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     private final Wire wire;
+    private final Address own;
     private final RemotingSettings settings;
     private final ToLongFunction<ActorPath> frameBytes;
     private final int queueSize;
@@ -59,11 +65,11 @@ public final class SimulatedTransport extends RemoteTransport {
     private final Map<Long, Boolean> quarantined = new HashMap<>();
     /** The messages that have not been serialized yet, and their number for each address. */
     private final Deque<Runnable> outbound = new ArrayDeque<>();
-    private final Map<Address, Integer> queued = new HashMap<>();
+    private final Map<SystemAddress, Integer> queued = new HashMap<>();
     /** The uid of the incarnation that last sent something, by its address. */
-    private final Map<Address, Long> peers = new HashMap<>();
+    private final Map<SystemAddress, Long> peers = new HashMap<>();
     /** The systems with which this one has exchanged a message. */
-    private final Set<SimulatedTransport> associated = new LinkedHashSet<>();
+    private final Set<RemoteSystem> associated = new LinkedHashSet<>();
     /** The number of system messages that are on their way, by the uid of their receiver. */
     private final Map<Long, Integer> unacknowledged = new HashMap<>();
     private MessageDispatcher dispatcher;
@@ -74,10 +80,10 @@ public final class SimulatedTransport extends RemoteTransport {
     /** The network between the nodes of a cluster, as one node sees it. */
     public interface Wire {
         /** Returns the address of the node. */
-        Address address();
+        SystemAddress address();
 
         /** Returns the transport of the node that is running at an address, or null. */
-        SimulatedTransport at(Address address);
+        RemoteSystem at(SystemAddress address);
 
         /**
          * Sends a message to another node. It is lost if no process runs there.
@@ -85,10 +91,10 @@ public final class SimulatedTransport extends RemoteTransport {
          * @param message the message to show in traces
          * @param arrives called with the receiver's transport when it arrives
          */
-        void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives);
+        void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives);
 
         /** Runs code if the message that was just sent to an address cannot wait any longer for a system there. */
-        void ifUnreachable(Address address, Runnable code);
+        void ifUnreachable(SystemAddress address, Runnable code);
 
         /** Runs code when the running handler returns or waits. */
         void later(Runnable code);
@@ -110,13 +116,28 @@ public final class SimulatedTransport extends RemoteTransport {
     public SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, Wire wire) {
         super(system, provider);
         this.wire = wire;
+        own = Conversions.address(wire.address());
         settings = new RemotingSettings(system.settings().config());
         frameBytes = settings.frameBytes();
         queueSize = settings.queueSize();
     }
 
-    private UniqueAddress self() {
-        return new UniqueAddress(wire.address(), uid);
+    private static UniqueAddress unique(RemoteSystem system) {
+        return new UniqueAddress(Conversions.address(system.address()), system.uid());
+    }
+
+    private static ActorPath rootOf(RemoteSystem system) {
+        return RootActorPath.apply(Conversions.address(system.address()), "/");
+    }
+
+    @Override
+    public SystemAddress address() {
+        return wire.address();
+    }
+
+    @Override
+    public long uid() {
+        return uid;
     }
 
     @Override
@@ -131,12 +152,12 @@ public final class SimulatedTransport extends RemoteTransport {
      */
     @Override
     public void send(Object message, ActorRef sender, RemoteActorRef recipient) {
-        Address address = recipient.path().address();
-        SimulatedTransport to = wire.at(address);
+        SystemAddress address = Conversions.shared(recipient.path().address());
+        RemoteSystem to = wire.at(address);
         // Actor selections bypass the quarantine, because they may reach a new incarnation.
         boolean selection = message instanceof ActorSelectionMessage;
         Object content = selection ? ((ActorSelectionMessage) message).msg() : message;
-        if (closed || to != null && !selection && quarantined.containsKey(to.uid) || isSuperfluous(message)) {
+        if (closed || to != null && !selection && quarantined.containsKey(to.uid()) || isSuperfluous(message)) {
             return;
         } else if (outbound.isEmpty() && Texts.isInternal(content)) {
             transmit(message, content, sender, recipient);
@@ -161,10 +182,10 @@ public final class SimulatedTransport extends RemoteTransport {
 
     /** @param content the message without the wrapper of an actor selection */
     private void transmit(Object message, Object content, ActorRef sender, RemoteActorRef recipient) {
-        Address address = recipient.path().address();
+        SystemAddress address = Conversions.shared(recipient.path().address());
         Long peer = message instanceof SystemMessage ? peers.get(address) : null;
         if (peer != null && unacknowledged.merge(peer, 1, Integer::sum) > settings.systemMessageBufferSize()) {
-            quarantine(address, Option.apply(peer), "System message delivery buffer overflow");
+            quarantine(recipient.path().address(), Option.apply(peer), "System message delivery buffer overflow");
             return;
         }
         try {
@@ -176,13 +197,15 @@ public final class SimulatedTransport extends RemoteTransport {
             }
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : pathWithAddress(sender);
+            StoredObject bytes = Payloads.written(serialized.getSerializerId(),
+                    serialized.getMessageManifest().toStringUtf8(), serialized.getMessage().toByteArray());
             wire.send(recipient.path(), content, routeOf(message, receiver), there -> {
                 unacknowledged.computeIfPresent(peer, (any, count) -> count - 1);
-                there.receive(this, serialized, receiver, from, content instanceof HeartbeatMessage);
+                there.receive(this, new WireMessage(bytes, receiver, from, content instanceof HeartbeatMessage));
             });
             if (!(message instanceof SystemMessage)) {
                 // The dead letters answer an Identify, so that the resolution of a selection fails.
-                wire.ifUnreachable(recipient.path().address(),
+                wire.ifUnreachable(address,
                         () -> system().deadLetters().tell(new DeadLetter(content,
                                 sender == null ? system().deadLetters() : sender, recipient), sender));
             }
@@ -229,34 +252,40 @@ public final class SimulatedTransport extends RemoteTransport {
         leaving = true;
     }
 
-    private void receive(
-            SimulatedTransport from, SerializedMessage message, String recipient, String sender, boolean heartbeat) {
+    @Override
+    public void receive(RemoteSystem from, WireMessage message) {
         if (closed || dispatcher == null) {
             return;
         }
-        if (quarantined.containsKey(from.uid)) {
-            if (!heartbeat && (!quarantined.get(from.uid) || settings.propagatesHarmlessQuarantine())) {
+        if (quarantined.containsKey(from.uid())) {
+            if (!message.heartbeat() && (!quarantined.get(from.uid()) || settings.propagatesHarmlessQuarantine())) {
                 refuse(from);
             }
             return;
         }
-        peers.put(from.wire.address(), from.uid);
+        peers.put(from.address(), from.uid());
         associated.add(from);
-        from.associated.add(this);
-        Object content = MessageSerializer.deserialize(system(), message);
-        InternalActorRef receiver = (InternalActorRef) provider().resolveActorRef(recipient);
-        ActorRef by = sender == null ? null : provider().resolveActorRef(sender);
-        dispatcher.dispatch(InboundEnvelope$.MODULE$.apply(receiver, content, by, from.uid, null));
+        from.acceptedBy(this);
+        Object content = Payloads.read(system(), message.content(), () -> "the message");
+        InternalActorRef receiver = (InternalActorRef) provider().resolveActorRef(message.recipient());
+        ActorRef by = message.sender() == null ? null : provider().resolveActorRef(message.sender());
+        dispatcher.dispatch(InboundEnvelope$.MODULE$.apply(receiver, content, by, from.uid(), null));
+    }
+
+    @Override
+    public void acceptedBy(RemoteSystem other) {
+        associated.add(other);
     }
 
     /** Tells another node that this one has quarantined it. */
-    private void refuse(SimulatedTransport other) {
-        wire.send(RootActorPath.apply(other.wire.address(), "/"), "Quarantined", Route.ORDINARY,
-                there -> there.quarantinedBy(self()));
+    private void refuse(RemoteSystem other) {
+        wire.send(rootOf(other), "Quarantined", Route.ORDINARY,
+                there -> there.quarantinedBy(this));
     }
 
-    private void quarantinedBy(UniqueAddress other) {
-        system().eventStream().publish(new ThisActorSystemQuarantinedEvent(self(), other));
+    @Override
+    public void quarantinedBy(RemoteSystem other) {
+        system().eventStream().publish(new ThisActorSystemQuarantinedEvent(unique(this), unique(other)));
     }
 
     @Override
@@ -271,7 +300,7 @@ public final class SimulatedTransport extends RemoteTransport {
      * @param harmless true if the node has left gracefully, and need not be told
      */
     public void quarantine(Address address, Option<Object> incarnation, String reason, boolean harmless) {
-        if (!incarnation.isDefined() || !incarnation.get().equals(peers.get(address))
+        if (!incarnation.isDefined() || !incarnation.get().equals(peers.get(Conversions.shared(address)))
                 || quarantined.putIfAbsent((Long) incarnation.get(), harmless) != null) {
             return;
         }
@@ -281,13 +310,13 @@ public final class SimulatedTransport extends RemoteTransport {
             return;
         }
         system().eventStream().publish(new QuarantinedEvent(node));
-        SimulatedTransport other = wire.at(address);
-        if (other != null && other.uid == node.uid()) {
+        RemoteSystem other = wire.at(Conversions.shared(address));
+        if (other != null && other.uid() == node.uid()) {
             refuse(other);
         }
     }
 
-    /** Returns true once the transport has been shut down. */
+    @Override
     public boolean isClosed() {
         return closed;
     }
@@ -298,34 +327,36 @@ public final class SimulatedTransport extends RemoteTransport {
         closed = true;
         // The members of a cluster learn of the end from their gossip.
         if (settings.isArtery() && !settings.isClustered()) {
-            associated.stream().filter(other -> !other.closed).forEach(this::announceEnd);
+            associated.stream().filter(other -> !other.isClosed()).forEach(this::announceEnd);
         }
         return Future.successful(Done.getInstance());
     }
 
-    private void announceEnd(SimulatedTransport other) {
-        wire.send(RootActorPath.apply(other.wire.address(), "/"), "ActorSystemTerminating", Route.RELIABLE,
-                there -> there.ended(self()));
+    private void announceEnd(RemoteSystem other) {
+        wire.send(rootOf(other), "ActorSystemTerminating", Route.RELIABLE,
+                there -> there.ended(this));
     }
 
     /** Quarantines a system that has announced its end, once its last messages have had the time to arrive. */
-    private void ended(UniqueAddress other) {
+    @Override
+    public void ended(RemoteSystem other) {
         if (!leaving) {
             peers.putIfAbsent(other.address(), other.uid());
             system().scheduler().scheduleOnce(settings.shutdownFlushTimeout(),
-                    () -> quarantine(other.address(), Option.apply(other.uid()), "ActorSystem terminated", true),
+                    () -> quarantine(Conversions.address(other.address()), Option.apply(other.uid()),
+                            "ActorSystem terminated", true),
                     system().dispatcher());
         }
     }
 
     @Override
     public scala.collection.immutable.Set<Address> addresses() {
-        return new scala.collection.immutable.Set.Set1<>(wire.address());
+        return new scala.collection.immutable.Set.Set1<>(own);
     }
 
     @Override
     public Address defaultAddress() {
-        return wire.address();
+        return own;
     }
 
     @Override
@@ -335,7 +366,7 @@ public final class SimulatedTransport extends RemoteTransport {
             throw new IllegalArgumentException("wrong protocol of " + remote + ", expected "
                     + wire.address().protocol());
         }
-        return wire.address();
+        return own;
     }
 
     @Override
@@ -344,7 +375,7 @@ public final class SimulatedTransport extends RemoteTransport {
     }
 
     /** Returns Artery's exception for an address that is in use. */
-    public static RuntimeException cannotBind(Address address) {
+    public static RuntimeException cannotBind(SystemAddress address) {
         return new RemoteTransportException("Failed to bind to " + address, new BindException());
     }
 }

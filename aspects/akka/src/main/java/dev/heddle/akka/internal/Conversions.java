@@ -1,5 +1,7 @@
 package dev.heddle.akka.internal;
 
+import akka.actor.Address;
+import dev.heddle.system.cluster.SystemAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,5 +41,17 @@ public final class Conversions {
             result.add(all.next());
         }
         return result;
+    }
+
+    /** Returns an address in the form that all processes share. */
+    public static SystemAddress shared(Address address) {
+        return address.hasLocalScope()
+                ? new SystemAddress(address.protocol(), address.system(), "", 0)
+                : new SystemAddress(
+                        address.protocol(), address.system(), address.host().get(), (Integer) address.port().get());
+    }
+
+    public static Address address(SystemAddress shared) {
+        return new Address(shared.protocol(), shared.system(), shared.host(), shared.port());
     }
 }

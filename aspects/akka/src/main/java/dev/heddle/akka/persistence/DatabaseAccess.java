@@ -2,6 +2,8 @@ package dev.heddle.akka.persistence;
 
 import com.typesafe.config.Config;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.StoredEvent;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -3,6 +3,7 @@ package dev.heddle.akka.persistence;
 import akka.NotUsed;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
+import dev.heddle.system.journal.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

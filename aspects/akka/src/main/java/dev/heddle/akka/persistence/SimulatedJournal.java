@@ -26,9 +26,12 @@ import akka.persistence.journal.Tagged;
 import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.internal.Conversions;
-import dev.heddle.akka.persistence.Database.Entity;
+import dev.heddle.akka.internal.Payloads;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.machine.ClockCalls;
+import dev.heddle.system.journal.Database.Entity;
+import dev.heddle.system.journal.StoredEvent;
+import dev.heddle.system.journal.StoredObject;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,12 +156,16 @@ final class SimulatedJournal extends AddressRef {
         String manifest = adapter.manifest(event.payload());
         Object adapted = adapter.toJournal(event.payload());
         Object payload = adapted instanceof Tagged tagged ? tagged.payload() : adapted;
-        PersistentRepr envelope = event.withPayload(null).withManifest(manifest.isEmpty() ? event.manifest() : manifest)
-                .update(event.sequenceNr(), event.persistenceId(), false, ActorRef.noSender(), event.writerUuid());
-        return new StoredEvent(database.key(config, event.persistenceId()), envelope,
-                keepsReferences ? StoredObject.reference(payload) : StoredObject.serialized(system, payload),
+        var envelope = new StoredEvent.EventHeader(event.persistenceId(), event.sequenceNr(),
+                manifest.isEmpty() ? event.manifest() : manifest, event.writerUuid(),
+                StoredEvents.HAS_METADATA && event.metadata().isDefined() ? stored(event.metadata().get()) : null);
+        return new StoredEvent(database.key(config, event.persistenceId()), envelope, stored(payload),
                 adapted instanceof Tagged tagged ? Set.copyOf(Conversions.list(tagged.tags())) : Set.of(),
                 ClockCalls.currentTimeMillis());
+    }
+
+    private StoredObject stored(Object object) {
+        return keepsReferences ? Payloads.reference(object) : Payloads.serialized(system, object);
     }
 
     private void replay(ReplayMessages request) {
@@ -169,7 +176,7 @@ final class SimulatedJournal extends AddressRef {
             entity.events.tailMap(request.fromSequenceNr(), true).values().stream()
                     .takeWhile(event -> event.envelope().sequenceNr() <= request.toSequenceNr())
                     .limit(request.max())
-                    .flatMap(event -> event.read(system, adapters()).stream())
+                    .flatMap(event -> StoredEvents.read(event, system, adapters()).stream())
                     .forEach(event -> actor.tell(new ReplayedMessage(event), ActorRef.noSender()));
             actor.tell(new RecoverySuccess(entity.highestSequenceNr), this);
         } catch (Exception e) {

@@ -2,7 +2,7 @@ package dev.heddle.akka.persistence;
 
 import akka.coordination.lease.LeaseSettings;
 import akka.coordination.lease.scaladsl.Lease;
-import dev.heddle.akka.persistence.Database.Holder;
+import dev.heddle.system.journal.Database.Holder;
 import java.util.function.Supplier;
 import scala.Function1;
 import scala.Option;

@@ -12,6 +12,7 @@ import akka.stream.javadsl.Source;
 import com.typesafe.config.Config;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.persistence.EventSource.Selection;
+import dev.heddle.system.journal.StoredEvent;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
@@ -112,7 +113,7 @@ final class SimulatedQueries implements Queries {
 
     @SuppressWarnings("deprecation")
     private static EventEnvelope envelope(PersistentRepr event, Offset offset, long millis) {
-        return StoredObject.HAS_METADATA
+        return StoredEvents.HAS_METADATA
                 ? new EventEnvelope(
                         offset, event.persistenceId(), event.sequenceNr(), event.payload(), millis, event.metadata())
                 : new EventEnvelope(offset, event.persistenceId(), event.sequenceNr(), event.payload());
@@ -121,7 +122,7 @@ final class SimulatedQueries implements Queries {
     /** Applies the event adapters of the journal that {@code write-plugin} names, or else of the default journal. */
     private List<PersistentRepr> read(StoredEvent event) {
         String journal = config.hasPath("write-plugin") ? config.getString("write-plugin") : "";
-        return event.read(system, Persistence.get(system).adaptersFor(journal));
+        return StoredEvents.read(event, system, Persistence.get(system).adaptersFor(journal));
     }
 
     /** Returns the offset of an event. For Cassandra's plugin, it is a UUID whose timestamp is the event's position. */

@@ -19,7 +19,10 @@ import akka.persistence.SnapshotProtocol.SaveSnapshot;
 import akka.persistence.SnapshotSelectionCriteria;
 import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
+import dev.heddle.akka.internal.Payloads;
 import dev.heddle.jvm.machine.ClockCalls;
+import dev.heddle.system.journal.StoredObject;
+import dev.heddle.system.journal.StoredSnapshot;
 import java.util.NavigableMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,8 +61,7 @@ final class SimulatedSnapshots extends AddressRef {
             SnapshotMetadata metadata =
                     given.copy(given.persistenceId(), given.sequenceNr(), ClockCalls.currentTimeMillis());
             request("save snapshot " + metadata.sequenceNr(), sender, () -> {
-                snapshots(metadata.persistenceId())
-                        .put(metadata.sequenceNr(), StoredSnapshot.of(system, metadata, request.snapshot()));
+                snapshots(metadata.persistenceId()).put(metadata.sequenceNr(), store(metadata, request.snapshot()));
                 return new SaveSnapshotSuccess(metadata);
             }, cause -> new SaveSnapshotFailure(metadata, cause));
         } else if (message instanceof DeleteSnapshot request) {
@@ -71,7 +73,7 @@ final class SimulatedSnapshots extends AddressRef {
         } else if (message instanceof DeleteSnapshots request) {
             SnapshotSelectionCriteria criteria = request.criteria();
             request("delete snapshots to " + criteria.maxSequenceNr(), sender, () -> {
-                snapshots(request.persistenceId()).values().removeIf(old -> criteria.matches(old.metadata()));
+                snapshots(request.persistenceId()).values().removeIf(old -> criteria.matches(metadata(old)));
                 return new DeleteSnapshotsSuccess(criteria);
             }, cause -> new DeleteSnapshotsFailure(criteria, cause));
         } else {
@@ -79,13 +81,33 @@ final class SimulatedSnapshots extends AddressRef {
         }
     }
 
+    private StoredSnapshot store(SnapshotMetadata metadata, Object state) {
+        StoredObject replica = StoredEvents.HAS_METADATA && metadata.metadata().isDefined()
+                ? Payloads.serialized(system, metadata.metadata().get())
+                : null;
+        return new StoredSnapshot(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp(), replica,
+                Payloads.serialized(system, state));
+    }
+
+    private static SnapshotMetadata metadata(StoredSnapshot snapshot) {
+        return new SnapshotMetadata(snapshot.persistenceId(), snapshot.sequenceNr(), snapshot.millis());
+    }
+
+    private SelectedSnapshot read(StoredSnapshot snapshot) {
+        Supplier<String> name = () -> "snapshot " + snapshot.sequenceNr() + " of " + snapshot.persistenceId();
+        SnapshotMetadata metadata = StoredEvents.HAS_METADATA && snapshot.replica() != null
+                ? metadata(snapshot).withMetadata(Payloads.read(system, snapshot.replica(), name))
+                : metadata(snapshot);
+        return new SelectedSnapshot(metadata, Payloads.read(system, snapshot.state(), name));
+    }
+
     private Object load(LoadSnapshot request) {
         SnapshotSelectionCriteria criteria = request.criteria().limit(request.toSequenceNr());
         try {
             Option<SelectedSnapshot> newest = Option.apply(null);
             for (StoredSnapshot candidate : snapshots(request.persistenceId()).descendingMap().values()) {
-                if (criteria.matches(candidate.metadata())) {
-                    newest = Option.apply(candidate.read(system));
+                if (criteria.matches(metadata(candidate))) {
+                    newest = Option.apply(read(candidate));
                     break;
                 }
             }

@@ -7,8 +7,10 @@ import akka.persistence.state.javadsl.DurableStateStore;
 import akka.persistence.state.scaladsl.DurableStateUpdateStore;
 import akka.persistence.state.scaladsl.GetObjectResult;
 import dev.heddle.akka.internal.Conversions;
-import dev.heddle.akka.persistence.Database.Entity;
+import dev.heddle.akka.internal.Payloads;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.system.journal.Database.Entity;
+import dev.heddle.system.journal.StoredObject;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import scala.Option;
@@ -32,13 +34,16 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
         database.completeWrites();
         Entity entity = database.database().entity(persistenceId);
         return Promise$.MODULE$.<GetObjectResult<Object>>fromTry(Try.apply(() -> new GetObjectResult<>(
-                Option.apply(entity.state == null ? null : entity.state.read(system)), entity.revision))).future();
+                Option.apply(entity.state == null
+                        ? null
+                        : Payloads.read(system, entity.state, () -> "the state of " + persistenceId)),
+                entity.revision))).future();
     }
 
     @Override
     public Future<Done> upsertObject(String persistenceId, long revision, Object value, String tag) {
         return update("persist state " + ObjectText.of(value), persistenceId, revision,
-                () -> StoredObject.serialized(system, value));
+                () -> Payloads.serialized(system, value));
     }
 
     @Override

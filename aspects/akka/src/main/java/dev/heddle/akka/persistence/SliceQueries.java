@@ -7,6 +7,7 @@ import akka.persistence.query.Offset;
 import akka.persistence.query.Sequence;
 import akka.persistence.query.TimestampOffset;
 import akka.persistence.query.typed.EventEnvelope;
+import dev.heddle.system.journal.StoredEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ final class SliceQueries {
     private CompletionStage<Optional<Integer>> find(List<Object> values) {
         CompletableFuture<Optional<Integer>> found = new CompletableFuture<>();
         database.request("query event " + values, () -> found.complete(offsets().filter(offset -> {
-            PersistentRepr event = database.database().eventAt(offset).envelope();
+            StoredEvent.EventHeader event = database.database().eventAt(offset).envelope();
             return values.equals(List.of(event.persistenceId(), event.sequenceNr()));
         }).findFirst()), found::completeExceptionally);
         return found;

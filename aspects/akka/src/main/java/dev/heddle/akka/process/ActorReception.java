@@ -14,6 +14,7 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.system.process.ArrivedCommand;
+import dev.heddle.system.process.ClientMessages;
 import dev.heddle.system.process.Resident;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,12 +25,14 @@ import scala.collection.immutable.Map.Map1;
 final class ActorReception {
 
     private final ActorSystems systems;
+    private final ClientMessages messages;
     private final Map<ActorRefProvider, ClientRefs> clients = new IdentityHashMap<>();
     /** The actor that the scenario has chosen for commands, or null. */
     private ActorRef entry;
 
-    ActorReception(ActorSystems systems) {
+    ActorReception(ActorSystems systems, ClientMessages messages) {
         this.systems = systems;
+        this.messages = messages;
     }
 
     /** Lets the actors of a new system, and other nodes, answer the clients of this process. */
@@ -61,7 +64,7 @@ final class ActorReception {
             Message arrived = command.arrived();
             ClientRef client = clients.get(receiver.provider()).of(arrived.from(), arrived.operation());
             Activity.passOn(arriving ? arrived : null,
-                    () -> receiver.tell(command.contents().apply(new ActorClient(client)), client));
+                    () -> receiver.tell(messages.message(command, new ActorClient(client)), client));
         }
         return receiver != null;
     }

@@ -1,11 +1,13 @@
 package dev.heddle.akka.process;
 
 import akka.actor.ActorSystemImpl;
-import akka.actor.Address;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.MemberList;
+import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.cluster.NodeAddresses;
+import dev.heddle.system.cluster.SystemAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +32,10 @@ final class ActorSystems {
     Config configure(ClassLoader loader, Config given, String name) {
         Machine.Configuration configuration = SimulatedJvm.withoutEffect(() -> machine.configure(given, loader));
         configurations.put(name, configuration);
-        Address address =
-                configuration.remoting.isEnabled() ? addresses.claim(machine.node, name, configuration.remoting) : null;
+        RemotingSettings remoting = configuration.remoting;
+        SystemAddress address = remoting.isEnabled()
+                ? addresses.claim(machine.node, remoting.address(name), remoting.seedNodes(), remoting.isClustered())
+                : null;
         return SimulatedJvm.withoutEffect(() -> configuration.at(address));
     }
 

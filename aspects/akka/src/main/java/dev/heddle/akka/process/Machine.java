@@ -1,19 +1,17 @@
 package dev.heddle.akka.process;
 
-import akka.actor.Address;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.persistence.PluginSettings;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.system.cluster.SystemAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 
-/** The part of a node that outlives its processes: the configurations that they have used, and durable data. */
+/** The configurations that a node's processes of one class path have used. */
 final class Machine {
 
     /**
@@ -23,9 +21,6 @@ final class Machine {
     private static final int MAX_CONFIGS = 8;
 
     final Node node;
-    /** The durable distributed data, by store and key. */
-    final Map<String, Map<String, Object>> durableData = new HashMap<>();
-
     /** The settings that override the application's. */
     private final Config overrides;
     private final Deque<Configuration> known = new ArrayDeque<>();
@@ -36,7 +31,7 @@ final class Machine {
         final Config given;
         final Config overridden;
         final RemotingSettings remoting;
-        private Address address;
+        private SystemAddress address;
         private Config complete;
         /** Null until an actor system has started with {@link #complete}. */
         private ConfigResults results;
@@ -49,7 +44,7 @@ final class Machine {
         }
 
         /** Returns the settings for an actor system with an address, which is null for a local system. */
-        Config at(Address wanted) {
+        Config at(SystemAddress wanted) {
             if (complete == null || !Objects.equals(address, wanted)) {
                 address = wanted;
                 complete = wanted == null || wanted.equals(remoting.address(wanted.system()))

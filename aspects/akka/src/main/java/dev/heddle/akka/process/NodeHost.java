@@ -10,33 +10,42 @@ import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.TypedActors;
-import dev.heddle.akka.cluster.ClusterView;
-import dev.heddle.akka.cluster.DowningDecision;
 import dev.heddle.akka.cluster.MemberList;
 import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.cluster.SimulatedDurableStore;
-import dev.heddle.akka.persistence.Database;
+import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
 import dev.heddle.api.internal.Definition;
-import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.system.cluster.ActorProcess;
+import dev.heddle.system.cluster.ClusterEnvironment;
+import dev.heddle.system.cluster.ClusterView;
+import dev.heddle.system.cluster.DowningDecision;
+import dev.heddle.system.cluster.NodeAddresses;
+import dev.heddle.system.cluster.ProcessWire;
+import dev.heddle.system.cluster.SystemAddress;
+import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.process.ArrivedCommand;
+import dev.heddle.system.process.ClientMessages;
 import dev.heddle.system.process.ProcessHost;
 import dev.heddle.system.process.Resident;
-import dev.heddle.system.scenario.ScenarioSystem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import scala.concurrent.ExecutionContext;
 
 /** One process of a node, with the actor systems that the application creates in it. */
-final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Host, SimulatedDurableStore.Host {
+final class NodeHost extends RemotingHost
+        implements
+            Resident,
+            ActorProcess,
+            DatabaseAdvice.Host,
+            SimulatedDurableStore.Host {
     private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
     private static final String SHARD = "akka.cluster.sharding.Shard";
     private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
@@ -47,12 +56,14 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
     private static final String TEMP = "/temp/";
     private static final String MANAGEMENT_PORT = "management.http.port";
 
-    final Machine machine;
-    final ProcessHost host;
+    private final Machine machine;
+    private final ProcessHost host;
     final ActorSystems systems;
     private final ActorReception reception;
+    private final ClientMessages messages;
     private final NodeAddresses addresses;
-    private final Environment environment;
+    private final Definition definition;
+    private final ClusterEnvironment environment;
     private final DatabaseCalls database;
     /** The actors that the application started with {@code systemActorOf}. */
     private final Set<ActorRef> started = new HashSet<>();
@@ -61,40 +72,23 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
 
-    /** The world outside of a process. */
-    interface Environment {
-        Definition definition();
-
-        Database database();
-
-        NodeAddresses addresses();
-
-        /** Returns the wire of a node's running process, or null. */
-        NodeWire wire(Node node);
-
-        Endpoint client(String name);
-
-        /** Lets a node without seed nodes look for its cluster. */
-        void discover(NodeHost host);
-
-        /** Called after the process of a node has ended. */
-        void ended(Node node);
-    }
-
     /** @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty */
     private record Running(ActorIdentity actor, String unique) {}
 
-    NodeHost(Machine machine, ProcessHost host, Environment environment) {
-        super(host.process(), environment.definition().messageText, environment.definition().corruptions);
+    NodeHost(Machine machine, ProcessHost host, Definition definition) {
+        super(host.process(), definition.messageText, definition.corruptions);
         this.machine = machine;
         this.host = host;
-        this.environment = environment;
+        this.definition = definition;
+        environment = host.cluster();
         addresses = environment.addresses();
         systems = new ActorSystems(machine, addresses);
         wire = new NodeWire(process, addresses, texts(), environment::wire);
-        reception = new ActorReception(systems);
+        messages = new ClientMessages(definition, process);
+        reception = new ActorReception(systems, messages);
         database = new DatabaseCalls(this, environment.database());
         process.attach(this);
+        environment.started(this);
     }
 
     /** Returns the host whose code is running, or null if that code does not belong to a cluster's node. */
@@ -112,7 +106,7 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
             host.restartIfEnded();
             return null;
         }, ExecutionContext.fromExecutor(Runnable::run));
-        reception.connect(new ClientRefs(this, own.provider(), environment::client));
+        reception.connect(new ClientRefs(this, own.provider(), host::client));
         if (own == systems.clustered() && new RemotingSettings(own.settings().config()).seedNodes().isEmpty()) {
             environment.discover(this);
         }
@@ -133,20 +127,20 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
     }
 
     @Override
-    public Map<String, Object> durableData(String store) {
-        return machine.durableData.computeIfAbsent(store, name -> new TreeMap<>());
+    public Map<String, StoredObject> durableData(String store) {
+        return environment.durableData(machine.node, store);
     }
 
     @Override
     public Object connect(Object system, Object provider) {
-        return environment.definition().realRemoting
+        return definition.realRemoting
                 ? null
                 : super.connect(system, provider);
     }
 
     @Override
     protected String responseText(Object message) {
-        return ScenarioSystem.responseText(environment.definition().commands(), message);
+        return messages.responseText(message);
     }
 
     @Override
@@ -163,6 +157,11 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
     public void started(Object result) {
         wire.listen();
         reception.choose(result);
+    }
+
+    @Override
+    public boolean hasJoined() {
+        return systems.clustered() == null || members().voting().contains(name());
     }
 
     @Override
@@ -188,7 +187,7 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
 
     @Override
     public void crashed() {
-        environment.ended(machine.node);
+        environment.ended(this);
         database.crashed(machine.node);
     }
 
@@ -278,8 +277,36 @@ final class NodeHost extends RemotingHost implements Resident, DatabaseAdvice.Ho
         return uri.contains("@") ? addresses.nameAt(uri) : name();
     }
 
-    /** Returns the members of the node's cluster. */
-    MemberList members() {
+    @Override
+    public Node node() {
+        return machine.node;
+    }
+
+    @Override
+    public ProcessWire wire() {
+        return wire;
+    }
+
+    @Override
+    public boolean awaitsSystem() {
+        return system() == null && host.isStarting();
+    }
+
+    @Override
+    public SystemAddress clusterAddress() {
+        return systems.clustered() == null
+                ? null
+                : Conversions.shared(systems.clustered().provider().getDefaultAddress());
+    }
+
+    @Override
+    public void join(List<SystemAddress> members) {
+        process.run(machine.node.endpoint(),
+                () -> MemberList.join(systems.clustered(), members.stream().map(Conversions::address).toList()));
+    }
+
+    @Override
+    public MemberList members() {
         return systems.clustered() == null
                 ? MemberList.NONE
                 : MemberList.of(systems.clustered(), other -> nameAt(other.toString()));

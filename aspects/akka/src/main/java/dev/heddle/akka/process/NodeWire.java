@@ -1,12 +1,12 @@
 package dev.heddle.akka.process;
 
 import akka.actor.ActorPath;
-import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
 import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.cluster.SimulatedTransport;
 import dev.heddle.akka.cluster.SimulatedTransport.Route;
+import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
@@ -17,6 +17,10 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.cluster.NodeAddresses;
+import dev.heddle.system.cluster.ProcessWire;
+import dev.heddle.system.cluster.RemoteSystem;
+import dev.heddle.system.cluster.SystemAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The network between actor systems, as one process sees it. */
-final class NodeWire {
+final class NodeWire implements ProcessWire {
 
     /** The time after which Artery tries again to reach a system that was not listening. */
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -39,12 +43,12 @@ final class NodeWire {
     private final Port port;
     private final NodeAddresses addresses;
     private final Texts texts;
-    private final Function<Node, NodeWire> peers;
+    private final Function<Node, ProcessWire> peers;
     private final InboundLanes lanes;
-    private final Map<Address, SystemWire> systems = new LinkedHashMap<>();
+    private final Map<SystemAddress, SystemWire> systems = new LinkedHashMap<>();
 
     /** @param peers returns the wire of a node's running process, or null */
-    NodeWire(SimulatedProcess process, NodeAddresses addresses, Texts texts, Function<Node, NodeWire> peers) {
+    NodeWire(SimulatedProcess process, NodeAddresses addresses, Texts texts, Function<Node, ProcessWire> peers) {
         this.process = process;
         this.addresses = addresses;
         this.texts = texts;
@@ -57,14 +61,14 @@ final class NodeWire {
     /** Returns the transport of an actor system that is starting. */
     Object connect(ExtendedActorSystem system, Object provider) {
         RemotingSettings settings = new RemotingSettings(system.settings().config());
-        Address address = addresses.bind(node, settings.address(system.name()));
+        SystemAddress address = addresses.bind(node, settings.address(system.name()));
         if (systems.values().stream().anyMatch(other -> other.isOpen() && other.address.host().equals(address.host())
-                && other.address.port().equals(address.port()))) {
+                && other.address.port() == address.port())) {
             throw SimulatedTransport.cannotBind(address);
         }
         SystemWire wire = at(address);
         if (wire.transport != null) {
-            List<Consumer<SimulatedTransport>> kept = systems.remove(address).early;
+            List<Consumer<RemoteSystem>> kept = systems.remove(address).early;
             wire = at(address);
             wire.early.addAll(kept);
         }
@@ -74,8 +78,23 @@ final class NodeWire {
         return wire.transport;
     }
 
-    private SystemWire at(Address address) {
+    private SystemWire at(SystemAddress address) {
         return systems.computeIfAbsent(address, SystemWire::new);
+    }
+
+    @Override
+    public RemoteSystem systemAt(SystemAddress address) {
+        return at(address).transport;
+    }
+
+    @Override
+    public void expect(Message sent) {
+        lanes.expect(sent);
+    }
+
+    @Override
+    public void receive(SystemAddress to, Consumer<RemoteSystem> arrives, Endpoint lane, Message arrived) {
+        at(to).receive(arrives, lane, arrived);
     }
 
     /** Returns the transport of the actor system with a provider, or null if it has none. */
@@ -89,7 +108,7 @@ final class NodeWire {
     }
 
     /** Called when an actor system has started. Early messages wait for Artery's next handshake. */
-    void systemStarted(Address address) {
+    void systemStarted(SystemAddress address) {
         SystemWire wire = systems.get(address);
         if (wire != null && wire.early.isEmpty()) {
             wire.listen();
@@ -105,24 +124,24 @@ final class NodeWire {
     }
 
     /** Returns the endpoint of the actor at a path below {@code /user}, or null for any other path. */
-    private Endpoint laneOf(ActorPath recipient) {
+    private Endpoint laneOf(Node owner, ActorPath recipient) {
         String path = recipient.toStringWithoutAddress();
         return (path + "/").startsWith(USER + "/")
-                ? port.endpoint(node, node.name() + path.substring(USER.length()))
+                ? port.endpoint(owner, owner.name() + path.substring(USER.length()))
                 : null;
     }
 
     /** The connections of one actor system. */
     private final class SystemWire implements SimulatedTransport.Wire {
 
-        private final Address address;
+        private final SystemAddress address;
         /** The messages that arrived while the system was starting. Artery would keep them at their senders. */
-        private final List<Consumer<SimulatedTransport>> early = new ArrayList<>();
+        private final List<Consumer<RemoteSystem>> early = new ArrayList<>();
         private RemotingSettings settings;
         private SimulatedTransport transport;
         private boolean listening;
 
-        SystemWire(Address address) {
+        SystemWire(SystemAddress address) {
             this.address = address;
         }
 
@@ -139,39 +158,41 @@ final class NodeWire {
         }
 
         @Override
-        public Address address() {
+        public SystemAddress address() {
             return address;
         }
 
-        private NodeWire peer(Address other) {
+        private ProcessWire peer(SystemAddress other) {
             return addresses.at(other) == null ? null : peers.apply(addresses.at(other));
         }
 
         @Override
-        public SimulatedTransport at(Address other) {
-            NodeWire peer = peer(other);
-            return peer == null ? null : peer.at(other).transport;
+        public RemoteSystem at(SystemAddress other) {
+            ProcessWire peer = peer(other);
+            return peer == null ? null : peer.systemAt(other);
         }
 
         @Override
-        public void send(ActorPath to, Object message, Route route, Consumer<SimulatedTransport> arrives) {
-            NodeWire receiver = peer(to.address());
+        public void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives) {
+            SystemAddress target = Conversions.shared(to.address());
+            Node owner = addresses.at(target);
+            ProcessWire receiver = peer(target);
             if (receiver != null) {
-                Endpoint lane = route == Route.ORDINARY ? receiver.laneOf(to) : null;
+                Endpoint lane = route == Route.ORDINARY ? laneOf(owner, to) : null;
                 // The systems of one process have a connection each.
-                String connection = (receiver == NodeWire.this ? "/connection-" + address.port().get() : "")
+                String connection = (receiver == NodeWire.this ? "/connection-" + address.port() : "")
                         + (route == Route.CONTROL ? "/control" : "");
                 Endpoint from =
                         connection.isEmpty() ? node.endpoint() : port.endpoint(node, node.name() + connection);
-                Message sent = new RemoteMessage(from, receiver.node.endpoint(),
+                Message sent = new RemoteMessage(from, owner.endpoint(),
                         new RemoteMessage.Content(message, texts, route != Route.ORDINARY),
-                        arrived -> receiver.at(to.address()).receive(arrives, lane, arrived));
+                        arrived -> receiver.receive(target, arrives, lane, arrived));
                 if (lane != null) {
-                    receiver.lanes.expect(sent);
+                    receiver.expect(sent);
                 }
                 port.send(sent);
-            } else if (addresses.at(to.address()) == null) {
-                keep(to.address(), () -> send(to, message, route, arrives));
+            } else if (owner == null) {
+                keep(target, () -> send(to, message, route, arrives));
             }
         }
 
@@ -179,7 +200,7 @@ final class NodeWire {
          * Keeps a message until a node claims its address. An address that stays unclaimed is reported unless it is a
          * seed's, because a cluster may have fewer nodes than seeds.
          */
-        private void keep(Address unknown, Runnable send) {
+        private void keep(SystemAddress unknown, Runnable send) {
             long deadline = giveUpNanos(unknown);
             addresses.whenClaimed(unknown, () -> {
                 if (process.isAlive() && isOpen() && port.nowNanos() <= deadline) {
@@ -189,24 +210,24 @@ final class NodeWire {
             if (process.hasPeers() && !settings.seedNodes().contains(unknown)) {
                 process.expectPeer("sent a message to " + unknown + ", but no node has that address",
                         () -> addresses.at(unknown) != null
-                                || process.jvm().tcp().wasBound((Integer) unknown.port().get()));
+                                || process.jvm().tcp().wasBound(unknown.port()));
             }
         }
 
         /** Returns the time at which a message that is sent now stops waiting for a system at an address. */
-        private long giveUpNanos(Address unknown) {
+        private long giveUpNanos(SystemAddress unknown) {
             if (process.hasPeers()) {
                 return port.nowNanos() + GIVE_UP_NANOS;
             }
             // A system with another name accepts the connection, but never answers the handshake.
             boolean accepted = systems.values().stream()
-                    .anyMatch(other -> other.isOpen() && other.address.port().equals(unknown.port()));
+                    .anyMatch(other -> other.isOpen() && other.address.port() == unknown.port());
             return port.nowNanos() + (accepted ? settings.handshakeTimeout() : settings.reconnectTimeout()).toNanos();
         }
 
         /** Does nothing in a scenario, in which {@link #keep} reports the missing peer instead. */
         @Override
-        public void ifUnreachable(Address other, Runnable code) {
+        public void ifUnreachable(SystemAddress other, Runnable code) {
             if (!process.hasPeers() && addresses.at(other) == null) {
                 port.arm(new EnvironmentTimer(node, "give-up", giveUpNanos(other), () -> {
                     if (isOpen() && addresses.at(other) == null) {
@@ -216,7 +237,7 @@ final class NodeWire {
             }
         }
 
-        private void receive(Consumer<SimulatedTransport> arrives, Endpoint lane, Message arrived) {
+        private void receive(Consumer<RemoteSystem> arrives, Endpoint lane, Message arrived) {
             if (listening) {
                 lanes.arrive(lane, arrived, () -> NodeWire.this.at(address).pass(arrives));
             } else {
@@ -225,7 +246,7 @@ final class NodeWire {
         }
 
         /** Passes a message on. If the system has ended, keeps the message for the next system at this address. */
-        private void pass(Consumer<SimulatedTransport> arrives) {
+        private void pass(Consumer<RemoteSystem> arrives) {
             long deadline = port.nowNanos() + GIVE_UP_NANOS;
             if (listening && isOpen()) {
                 arrives.accept(transport);

@@ -4,6 +4,7 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.ExtendedActorSystem;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.cluster.RemotingAdvice;
+import dev.heddle.akka.internal.Conversions;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.List;
@@ -23,7 +24,7 @@ abstract class RemotingHost extends ActorHost implements RemotingAdvice.Host {
 
     /** Called when the application has created an actor system. */
     void created(ActorSystemImpl own) {
-        wire.systemStarted(own.provider().getDefaultAddress());
+        wire.systemStarted(Conversions.shared(own.provider().getDefaultAddress()));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.cluster.NodeAddresses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.heddle.akka.service;
 
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.persistence.Database;
 import dev.heddle.akka.persistence.DatabaseAccess;
 import dev.heddle.akka.persistence.Queries;
 import dev.heddle.harness.delivery.Endpoint;
@@ -12,6 +11,7 @@ import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.journal.Database;
 import dev.heddle.system.service.ServiceExchange;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,9 +3,6 @@ package dev.heddle.api.akka;
 import akka.actor.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
-import dev.heddle.akka.cluster.ClusterView;
-import dev.heddle.akka.cluster.MajoritySurvives;
-import dev.heddle.akka.cluster.Reunited;
 import dev.heddle.akka.process.Routes;
 import dev.heddle.akka.process.ScenarioSettings;
 import dev.heddle.api.Client;
@@ -17,9 +14,16 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.internal.http.HttpEndpoint;
 import dev.heddle.api.service.HttpService;
+import dev.heddle.system.cluster.ClusterView;
+import dev.heddle.system.cluster.MajoritySurvives;
+import dev.heddle.system.cluster.Reunited;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -87,12 +91,12 @@ public final class Actors {
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
     public static Property reunites(Duration within) {
-        return DefinedProperty.within(within, scenario -> Reunited.invariant());
+        return DefinedProperty.within(within, Reunited::invariant);
     }
 
     /** Returns the property {@code majority-survives}, which the strategy keep-majority promises. Needs processes. */
     public static Property majoritySurvives() {
-        return DefinedProperty.of(new MajoritySurvives("majority-survives"));
+        return (DefinedProperty) scenario -> new MajoritySurvives("majority-survives", scenario);
     }
 
     /**
@@ -101,16 +105,23 @@ public final class Actors {
      */
     public static List<String> entities(States states) {
         ReadStates reading = (ReadStates) states;
-        return reading.read("entities", reading.processes().values().stream()
-                .flatMap(view -> ((ClusterView) view).entities().stream()).sorted().toList());
+        return reading.read("entities", reading.members(ClusterView.class).values().stream()
+                .flatMap(view -> view.entities().stream()).sorted().toList());
     }
 
-    /** Returns true if all running nodes of a cluster have the same distributed data. Needs processes. */
+    /**
+     * Returns true if all running nodes of a cluster have the same distributed data. Needs processes. Only nodes of the
+     * same class path can be compared; the result of the search says if there were others.
+     */
     public static boolean dataConverges(States states) {
         ReadStates reading = (ReadStates) states;
-        return reading.processes().entrySet().stream()
-                .map(node -> reading.read("data on " + node.getKey(),
-                        ((ClusterView) node.getValue()).distributedData()))
-                .distinct().count() <= 1;
+        Map<ClassLoader, Set<Object>> values = new HashMap<>();
+        reading.members(ClusterView.class).forEach((node, view) -> values
+                .computeIfAbsent(view.loader(), loader -> new HashSet<>())
+                .add(reading.read("data on " + node, view.distributedData())));
+        if (values.size() > 1) {
+            reading.notCovered("dataConverges did not compare nodes that ran different versions or programs");
+        }
+        return values.values().stream().allMatch(distinct -> distinct.size() == 1);
     }
 }

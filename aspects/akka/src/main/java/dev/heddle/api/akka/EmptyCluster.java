@@ -8,11 +8,11 @@ import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.akka.cluster.Reunited;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.internal.DefinedProperty;
 import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.system.cluster.Reunited;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +36,7 @@ final class EmptyCluster {
                 .cluster(setup.nodes(2),
                         system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "job")))
                 .config(config)
-                .checkOnRequest(Actors.majoritySurvives(), DefinedProperty.of(Reunited.invariant()))
+                .checkOnRequest(Actors.majoritySurvives(), (DefinedProperty) Reunited::invariant)
                 .settles(REUNITES)
                 .tolerates(CRASH, PARTITION);
     }

@@ -1,4 +1,4 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.system.cluster;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.heddle.akka.persistence;
+package dev.heddle.system.journal;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,12 +20,12 @@ public final class Database {
     private final List<Runnable> readers = new ArrayList<>();
 
     /** Returns the data of a persistence id. */
-    Entity entity(String persistenceId) {
+    public Entity entity(String persistenceId) {
         return entities.computeIfAbsent(persistenceId, id -> new Entity());
     }
 
     /** Stores an event, and tells the queries that wait for one. */
-    void append(StoredEvent event) {
+    public void append(StoredEvent event) {
         Entity entity = entity(event.key());
         entity.highestSequenceNr = Math.max(entity.highestSequenceNr, event.envelope().sequenceNr());
         entity.events.put(event.envelope().sequenceNr(), event);
@@ -38,18 +38,18 @@ public final class Database {
     }
 
     /** Returns the offset of the newest event. Offsets count from 1. */
-    int lastOffset() {
+    public int lastOffset() {
         return log.size();
     }
 
     /** Returns the event with an offset, or null if it was deleted. */
-    StoredEvent eventAt(int offset) {
+    public StoredEvent eventAt(int offset) {
         StoredEvent event = log.get(offset - 1);
         return entity(event.key()).events.get(event.envelope().sequenceNr()) == event ? event : null;
     }
 
     /** Returns the time at which the event with an offset was stored. The times increase strictly with the offsets. */
-    Instant timestampAt(int offset) {
+    public Instant timestampAt(int offset) {
         return Instant.EPOCH.plus(timestampsMicros.get(offset - 1), ChronoUnit.MICROS);
     }
 
@@ -59,7 +59,7 @@ public final class Database {
     }
 
     /** Acquires a lease. Returns false if another owner holds it. */
-    boolean acquire(String name, Holder holder, long nowNanos) {
+    public boolean acquire(String name, Holder holder, long nowNanos) {
         Lease present = leases.get(name);
         if (present != null && !present.holder.owner.equals(holder.owner) && nowNanos < present.expiresNanos) {
             return false;
@@ -69,7 +69,7 @@ public final class Database {
     }
 
     /** Releases a lease. Returns false if another owner holds it. */
-    boolean release(String name, Holder holder) {
+    public boolean release(String name, Holder holder) {
         Lease present = leases.get(name);
         boolean mine = present == null || present.holder.owner.equals(holder.owner);
         if (mine) {
@@ -99,19 +99,19 @@ public final class Database {
      *
      * @param timeoutNanos the time after which an unrenewed lease expires
      */
-    record Holder(String owner, String node, long timeoutNanos) {}
+    public record Holder(String owner, String node, long timeoutNanos) {}
 
     private record Lease(Holder holder, long expiresNanos) {}
 
     /** The events, snapshots and state of one persistent actor. */
-    static final class Entity {
-        final NavigableMap<Long, StoredEvent> events = new TreeMap<>();
-        final NavigableMap<Long, StoredSnapshot> snapshots = new TreeMap<>();
+    public static final class Entity {
+        public final NavigableMap<Long, StoredEvent> events = new TreeMap<>();
+        public final NavigableMap<Long, StoredSnapshot> snapshots = new TreeMap<>();
         /** The highest sequence number ever written, also if that event was deleted. */
-        long highestSequenceNr;
+        public long highestSequenceNr;
         /** The revision of {@link #state}, or 0 if there was none. */
-        long revision;
+        public long revision;
         /** Null if there is none. */
-        StoredObject state;
+        public StoredObject state;
     }
 }

@@ -1,4 +1,4 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.system.cluster;
 
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
@@ -36,7 +36,7 @@ public record OneAtATime(String id, String prefix) implements Invariant {
 
             @Override
             public Violation afterStep(Cluster cluster, int acted) {
-                ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
+                ClusterView view = acted < 0 ? null : ClusterView.of(cluster, acted);
                 List<String> runs = view == null ? List.of() : view.runs();
                 // Only a node that has started an instance can have created a duplicate.
                 if (runs.equals(checked.put(acted, runs)) || view == null) {
@@ -55,7 +55,7 @@ public record OneAtATime(String id, String prefix) implements Invariant {
 
     private Violation duplicate(Cluster cluster, int acted, ClusterView first) {
         for (int other = 0; other < cluster.size(); other++) {
-            ClusterView second = other == acted ? null : (ClusterView) cluster.view(other);
+            ClusterView second = other == acted ? null : ClusterView.of(cluster, other);
             boolean together = second != null && second.dataCenter().equals(first.dataCenter());
             String shared = together ? shared(first.runs(), second.runs()) : null;
             if (shared != null) {

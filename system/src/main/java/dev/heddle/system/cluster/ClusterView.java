@@ -1,7 +1,9 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.system.cluster;
 
 import dev.heddle.api.internal.ProcessView;
 import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.api.internal.reflection.Scala;
+import dev.heddle.harness.invariant.Cluster;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -9,9 +11,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import scala.Tuple2;
-import scala.collection.Iterator;
-import scala.collection.Map;
 
 /** The view of a process: the cluster members that it knows, and the actors that it runs. */
 public final class ClusterView implements ProcessView {
@@ -19,7 +18,7 @@ public final class ClusterView implements ProcessView {
     public static final String SINGLETON = "singleton ";
     public static final String ENTITY = "entity ";
 
-    private final MemberList members;
+    private final KnownMembers members;
     private final List<String> runs;
     private final String dataCenter;
     private final Supplier<List<Object>> actors;
@@ -36,13 +35,18 @@ public final class ClusterView implements ProcessView {
     public record Running(List<String> unique, String dataCenter, Supplier<List<Object>> states) {}
 
     /** @param downing the last decision of the node's split-brain resolver, or null */
-    public ClusterView(MemberList members, Running running, DowningDecision downing, boolean impaired) {
+    public ClusterView(KnownMembers members, Running running, DowningDecision downing, boolean impaired) {
         this.members = members;
         this.downing = downing;
         this.impaired = impaired;
         runs = running.unique();
         dataCenter = running.dataCenter();
         actors = running.states();
+    }
+
+    /** Returns the view of a node, or null if the node is down or has no actor library. */
+    static ClusterView of(Cluster cluster, int node) {
+        return cluster.view(node) instanceof ClusterView view ? view : null;
     }
 
     DowningDecision downing() {
@@ -91,15 +95,17 @@ public final class ClusterView implements ProcessView {
     public SortedMap<String, Object> distributedData() {
         SortedMap<String, Object> data = new TreeMap<>();
         objects().stream().filter(actor -> actor.getClass().getSimpleName().equals("Replicator")).forEach(actor -> {
-            Iterator<?> entries =
-                    ((Map<?, ?>) Internals.read(actor, "dataEntries")).iterator();
-            while (entries.hasNext()) {
-                Tuple2<?, ?> entry = (Tuple2<?, ?>) entries.next();
-                Object envelope = ((Tuple2<?, ?>) entry._2())._1();
-                data.put(entry._1().toString(), Internals.read(envelope, "data"));
+            for (Object entry : Scala.elements(Internals.read(actor, "dataEntries"))) {
+                Object envelope = Scala.call(Scala.call(entry, "_2"), "_1");
+                data.put(Scala.call(entry, "_1").toString(), Internals.read(envelope, "data"));
             }
         });
         return data;
+    }
+
+    /** Returns the loader of the process's actor library. Objects of different loaders are never equal. */
+    public ClassLoader loader() {
+        return members.getClass().getClassLoader();
     }
 
     /** Returns the number of members that are up and reachable. */
@@ -109,7 +115,7 @@ public final class ClusterView implements ProcessView {
 
     @Override
     public void fields(BiConsumer<String, Object> field) {
-        if (members != MemberList.NONE) {
+        if (members.exists()) {
             field.accept("members", members.describe());
         }
         if (downing != null) {

@@ -1,5 +1,6 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.system.cluster;
 
+import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * each other node was always reached by all of them or by none. The resolver may remove nodes that only some others
  * reach. It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
  */
-public record MajoritySurvives(String id) implements Invariant {
+public record MajoritySurvives(String id, Definition scenario) implements Invariant {
     /** The resolver's decision to remove all nodes of an unstable cluster. */
     private static final String UNSTABLE = "DownAll";
 
@@ -41,7 +42,7 @@ public record MajoritySurvives(String id) implements Invariant {
                 nodes = IntStream.range(0, cluster.size()).mapToObj(i -> new NodeHistory()).toArray(NodeHistory[]::new);
                 apart = new boolean[nodes.length][nodes.length];
             }
-            ClusterView view = acted < 0 ? null : (ClusterView) cluster.view(acted);
+            ClusterView view = acted < 0 ? null : ClusterView.of(cluster, acted);
             DowningDecision downing = view == null ? null : view.downing();
             Violation violation = null;
             if (downing != null && downing != nodes[acted].downing) {
@@ -55,7 +56,7 @@ public record MajoritySurvives(String id) implements Invariant {
         /** Forgets the earlier faults, unless the cluster has not recovered from them. */
         @Override
         public void nextRound(Cluster cluster) {
-            if (Reunited.divided(cluster) == null) {
+            if (Reunited.divided(cluster, scenario) == null) {
                 apart = new boolean[nodes.length][nodes.length];
                 Stream.of(nodes).forEach(node -> node.failed = false);
             }
@@ -63,8 +64,8 @@ public record MajoritySurvives(String id) implements Invariant {
 
         private void observe(Cluster cluster, int acted) {
             for (int node = 0; node < nodes.length; node++) {
-                if (acted < 0 || acted == node) {
-                    ClusterView view = (ClusterView) cluster.view(node);
+                if ((acted < 0 || acted == node) && scenario.canBeMember(node)) {
+                    ClusterView view = ClusterView.of(cluster, node);
                     nodes[node].failed |= view == null ? nodes[node].started : view.isImpaired();
                     nodes[node].started |= view != null;
                 }
@@ -89,7 +90,8 @@ public record MajoritySurvives(String id) implements Invariant {
         }
 
         private boolean isCut(Cluster cluster, int a, int b) {
-            return a != b && !(cluster.connected(a, b) && cluster.connected(b, a));
+            return a != b && scenario.canBeMember(a) && scenario.canBeMember(b)
+                    && !(cluster.connected(a, b) && cluster.connected(b, a));
         }
 
         /** Checks a downing decision against the faults so far. */

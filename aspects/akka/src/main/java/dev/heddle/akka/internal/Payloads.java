@@ -1,0 +1,79 @@
+package dev.heddle.akka.internal;
+
+import akka.actor.ActorSystem;
+import akka.serialization.Serialization;
+import akka.serialization.SerializationExtension;
+import akka.serialization.Serializer;
+import akka.serialization.Serializers;
+import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.journal.StoredObject;
+import dev.heddle.system.journal.StoredObject.Serialized;
+import dev.heddle.system.journal.StoredObject.Unserialized;
+import java.util.function.Supplier;
+import scala.util.Try;
+
+/** Converts between the objects of one process and the form in which other processes get them. */
+public final class Payloads {
+    private Payloads() {}
+
+    public static StoredObject serialized(ActorSystem system, Object object) {
+        Serialization serialization = SerializationExtension.get(system);
+        Serializer serializer = serialization.findSerializerFor(object);
+        // Unlike Serializer.toBinary, this tells the serializer the actor system, which it needs for actor references.
+        byte[] bytes = serialization.serialize(object).get();
+        return written(serializer.identifier(), Serializers.manifestFor(serializer, object), bytes);
+    }
+
+    /** Returns the output of a serializer of the running process. */
+    public static StoredObject written(int serializer, String manifest, byte[] bytes) {
+        return new Serialized(serializer, manifest, bytes, runningVersion());
+    }
+
+    private static AppVersion runningVersion() {
+        Endpoint owner = SimulatedThread.currentOwner();
+        return owner == null ? AppVersion.ONLY : owner.node().version();
+    }
+
+    public static StoredObject reference(Object object) {
+        return new Unserialized(object, Payloads.class.getClassLoader());
+    }
+
+    /**
+     * Returns an object in the classes of an actor system. Passes on the exception of its serializer.
+     *
+     * @param name returns the object's name in stories, such as {@code event 3 of cart-1}
+     */
+    public static Object read(ActorSystem system, StoredObject stored, Supplier<String> name) {
+        if (!(stored instanceof Serialized bytes)) {
+            return dereference((Unserialized) stored);
+        }
+        Try<Object> result = Try.apply(() -> SerializationExtension.get(system)
+                .deserialize(bytes.bytes(), bytes.serializer(), bytes.manifest()).get());
+        if (result.isFailure()) {
+            StepNotes.note(Note.Kind.LOSS, () -> failure(bytes, name.get()));
+        }
+        return result.get();
+    }
+
+    private static String failure(Serialized bytes, String name) {
+        return (runningVersion() == AppVersion.ONLY ? "" : "runs " + runningVersion().words() + ", which ")
+                + "cannot deserialize " + name
+                + (bytes.writer() == AppVersion.ONLY ? "" : " from " + bytes.writer().words())
+                + " (serializer " + bytes.serializer()
+                + (bytes.manifest().isEmpty() ? "" : ", manifest " + bytes.manifest()) + ")";
+    }
+
+    private static Object dereference(Unserialized reference) {
+        if (reference.loader() != Payloads.class.getClassLoader()) {
+            throw SimulatedThread.current().refuse("read an event of another class path from the in-memory journal,"
+                    + " which does not serialize",
+                    "set persistence.journal.inmem.test-serialization = on, or"
+                            + " configure the application's real journal");
+        }
+        return reference.object();
+    }
+}

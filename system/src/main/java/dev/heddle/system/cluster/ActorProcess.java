@@ -1,0 +1,22 @@
+package dev.heddle.system.cluster;
+
+import dev.heddle.harness.delivery.Node;
+import java.util.List;
+
+/** A running process with an actor library, as the other processes and discovery see it. */
+public interface ActorProcess {
+    Node node();
+
+    ProcessWire wire();
+
+    /** Returns true while the start-up code runs and has not created an actor system. */
+    boolean awaitsSystem();
+
+    /** Returns the address of the actor system that belongs to a cluster, or null if there is none. */
+    SystemAddress clusterAddress();
+
+    KnownMembers members();
+
+    /** Joins a cluster through its members. Forms a new cluster if the only member is the process itself. */
+    void join(List<SystemAddress> members);
+}

@@ -1,0 +1,64 @@
+package dev.heddle.system.cluster;
+
+import dev.heddle.api.internal.Definition;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.StoredObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The addresses, the database and the discovery that the actor systems of all processes share in one execution. */
+public final class ClusterEnvironment {
+    private final Database database = new Database();
+    /** The durable distributed data, by node and store, and then by key. */
+    private final Map<String, Map<String, StoredObject>> durableData = new HashMap<>();
+    /** The running process of each node, or null. */
+    private final ActorProcess[] processes;
+    private final List<Node> members;
+    private final NodeAddresses addresses;
+    private final Discovery discovery;
+
+    public ClusterEnvironment(Definition scenario, World world, TcpNetwork tcp) {
+        processes = new ActorProcess[world.size()];
+        members = world.nodes().stream().filter(node -> scenario.canBeMember(node.index())).toList();
+        addresses = new NodeAddresses(members, scenario.identicalNodes, tcp);
+        discovery = new Discovery(world, members, node -> processes[node.index()]);
+    }
+
+    public void started(ActorProcess process) {
+        processes[process.node().index()] = process;
+    }
+
+    public void ended(ActorProcess process) {
+        processes[process.node().index()] = null;
+    }
+
+    public Database database() {
+        return database;
+    }
+
+    /** Returns the entries of a node's store of durable distributed data. They survive crashes. */
+    public Map<String, StoredObject> durableData(Node node, String store) {
+        return durableData.computeIfAbsent(node.name() + " " + store, name -> new TreeMap<>());
+    }
+
+    public NodeAddresses addresses() {
+        return addresses;
+    }
+
+    /** Returns the wire of a node's running process, or null. */
+    public ProcessWire wire(Node node) {
+        return processes[node.index()] == null ? null : processes[node.index()].wire();
+    }
+
+    /** Lets a process without seed nodes look for its cluster, unless it is a server. */
+    public void discover(ActorProcess process) {
+        if (members.contains(process.node())) {
+            discovery.discover(process);
+        }
+    }
+}

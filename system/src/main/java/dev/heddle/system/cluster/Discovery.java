@@ -1,0 +1,82 @@
+package dev.heddle.system.cluster;
+
+import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.World;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Lets the nodes of a cluster without seed nodes find each other, as Akka's Cluster Bootstrap does. */
+final class Discovery {
+    private static final long DISCOVERY_SECONDS = 1;
+    /** The time after which a node that could not join looks for others again. */
+    private static final long JOIN_SECONDS = 30;
+
+    private final World world;
+    private final List<Node> nodes;
+    private final Function<Node, ActorProcess> processes;
+
+    /**
+     * @param nodes the nodes that can be members
+     * @param processes returns the running process of a node, or null
+     */
+    Discovery(World world, List<Node> nodes, Function<Node, ActorProcess> processes) {
+        this.world = world;
+        this.nodes = nodes;
+        this.processes = processes;
+    }
+
+    /**
+     * Joins a node to the cluster through the members that it can reach. If there are no members, the first node forms
+     * a new cluster, provided that it reaches all other nodes.
+     */
+    void discover(ActorProcess node) {
+        discover(node, DISCOVERY_SECONDS);
+    }
+
+    private void discover(ActorProcess node, long seconds) {
+        long dueNanos = world.nowNanos() + TimeUnit.SECONDS.toNanos(seconds);
+        world.port().arm(new EnvironmentTimer(node.node(), "discovery", dueNanos, () -> {
+            if (node.members().isEmpty()) {
+                List<ActorProcess> reached =
+                        nodes.stream().map(processes).filter(other -> other != null && reaches(node, other)).toList();
+                List<SystemAddress> members = reached.stream()
+                        .filter(other -> isInSameCluster(node, other) && !other.members().isEmpty())
+                        .map(ActorProcess::clusterAddress).toList();
+                if (!members.isEmpty()) {
+                    node.join(members);
+                    discover(node, JOIN_SECONDS);
+                    return;
+                } else if (reached.size() == deployed() - 1 && isFirst(node)) {
+                    node.join(List.of(node.clusterAddress()));
+                }
+                discover(node);
+            }
+        }));
+    }
+
+    /**
+     * Returns true if no node with a lower index is in the same cluster. A node that is down, or has not created an
+     * actor system yet, counts as being in it.
+     */
+    private boolean isFirst(ActorProcess node) {
+        return nodes.stream().takeWhile(other -> other != node.node()).map(processes)
+                .noneMatch(other -> other == null || other.awaitsSystem() || isInSameCluster(node, other));
+    }
+
+    private static boolean isInSameCluster(ActorProcess node, ActorProcess other) {
+        return other.clusterAddress() != null && node.clusterAddress().system().equals(other.clusterAddress().system());
+    }
+
+    /** Returns the number of nodes that are not reserved. */
+    private long deployed() {
+        return nodes.stream().filter(node -> !node.reserved()).count();
+    }
+
+    private boolean reaches(ActorProcess node, ActorProcess other) {
+        int from = node.node().index();
+        int to = other.node().index();
+        return other != node && world.cluster().connected(from, to) && world.cluster().connected(to, from);
+    }
+}

@@ -1,0 +1,18 @@
+package dev.heddle.system.cluster;
+
+/** The address of an actor system. In a configured address, the host may be empty and the port may be 0. */
+public record SystemAddress(String protocol, String system, String host, int port) {
+    SystemAddress withHost(String other) {
+        return new SystemAddress(protocol, system, other, port);
+    }
+
+    SystemAddress withPort(int other) {
+        return new SystemAddress(protocol, system, host, other);
+    }
+
+    /** Returns the address as the actor library writes it. */
+    @Override
+    public String toString() {
+        return protocol + "://" + system + "@" + host + ":" + port;
+    }
+}

@@ -1,0 +1,47 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.internal.Definition;
+import dev.heddle.api.internal.Hooks;
+import dev.heddle.api.internal.command.Translation;
+import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.scenario.ScenarioSystem;
+
+/** The commands and answers of clients in the classes of one process. */
+public final class ClientMessages {
+    private final Definition scenario;
+    private final Node node;
+    /** Null if the process has the scenario's class path. */
+    private final Translation translation;
+
+    public ClientMessages(Definition scenario, SimulatedProcess process) {
+        this.scenario = scenario;
+        node = process.node();
+        translation = scenario.translation(process.loader());
+    }
+
+    /** Returns the message for a command, with the address of the client that gets its answer. */
+    public Object message(ArrivedCommand command, Client client) {
+        if (translation == null) {
+            return command.contents().apply(client);
+        }
+        Object original = command.contents().apply(scenario.clientCommands().nobody());
+        try {
+            return translation.toProgram(original, client::address);
+        } catch (IllegalArgumentException e) {
+            throw HookError.wrong("the command " + command.arrived().text(), "does not fit the classes of "
+                    + (node.version() == AppVersion.ONLY ? "the program" : node.version().words()) + " on "
+                    + node.name() + " (" + e.getMessage() + "); send only commands that both class paths have");
+        }
+    }
+
+    /** Returns the text of an answer to a client. */
+    public String responseText(Object answer) {
+        return translation == null
+                ? ScenarioSystem.responseText(scenario.commands(), answer)
+                : Hooks.call("Commands.response", () -> scenario.clientCommands().response(answer, translation));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.heddle.system.process;
+
+import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.world.World;
+
+/** Lets the result of a search name the stages of an upgrade that no execution has reached. */
+record UpgradeRemarks(World world, boolean hasCommands) {
+    private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
+    private static final String NOT_COMPLETED =
+            "no upgrade reached all nodes (an upgraded node did not rejoin, or runsFor is too short)";
+    private static final String NO_COMMAND = "no command was sent while both versions ran";
+
+    void started(Node node) {
+        if (node.version() != AppVersion.ONLY) {
+            warnUnless(node.version() == AppVersion.NEW, NOT_BEGUN);
+        }
+        if (node.version() == AppVersion.NEW) {
+            warnUnless(!runs(AppVersion.OLD), NOT_COMPLETED);
+            if (hasCommands && runs(AppVersion.OLD)) {
+                warnUnless(false, NO_COMMAND);
+            }
+        }
+    }
+
+    void commandSent() {
+        if (runs(AppVersion.NEW) && runs(AppVersion.OLD)) {
+            warnUnless(true, NO_COMMAND);
+        }
+    }
+
+    private boolean runs(AppVersion version) {
+        return world.nodes().stream().anyMatch(node -> node.version() == version);
+    }
+
+    private void warnUnless(boolean covered, String warning) {
+        world.port().remark(new Remark(covered ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, warning));
+    }
+}
