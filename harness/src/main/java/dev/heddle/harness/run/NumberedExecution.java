@@ -75,7 +75,7 @@ public record NumberedExecution(long seed, long number) {
         WithEnd ending = WithEnd.of(preempting, phases, limits, settleMillis, settleShare);
         if (!simulated) {
             return new WarmUp(ending, phases, 0);
-        } else if (Rollout.appliesTo(coordinator.world(), settings)) {
+        } else if (Rollout.happens(coordinator.world(), settings, phases)) {
             WithEnd last = ending.settlingAt(limits.nanos(), limits);
             Strategy timed = timed(last, preferences);
             Strategy rest = few.map(faults -> faults.addedTo(timed)).orElse(timed);

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
  * the last node.
  */
 public final class Rollout implements Strategy {
+    /** The share of executions with a rollout. Some properties are checked only in executions without faults. */
+    private static final double SHARE = 0.8;
     /** The share of rollouts that turn back. */
     private static final double TURNS_BACK = 0.3;
     /** The time for which the old version serves before the first node is replaced. */
@@ -50,10 +52,10 @@ public final class Rollout implements Strategy {
         turnsBack = rng.chance(TURNS_BACK) && mayRollBack;
     }
 
-    /** Returns true if some node has two versions, and the user has not switched upgrades off. */
-    public static boolean appliesTo(World world, FuzzSettings settings) {
+    /** Draws whether an execution has a rollout. Draws nothing unless upgrades are possible and switched on. */
+    public static boolean happens(World world, FuzzSettings settings, Rng rng) {
         return settings.faults().contains(Upgrade.KIND) && allows(settings, Upgrade.FORWARD)
-                && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY);
+                && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY) && rng.chance(SHARE);
     }
 
     private static boolean allows(FuzzSettings settings, Move move) {

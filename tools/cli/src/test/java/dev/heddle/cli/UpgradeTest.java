@@ -72,7 +72,7 @@ class UpgradeTest {
     @CsvSource({"besideServer", "journal"})
     void aCompatibleUpgradeIsCompletedInSilence(String scenario) {
         String text = fuzz(scenario, ExitCode.OK);
-        assertTrue(text.contains("upgrade in 3 executions"), text);
+        assertTrue(text.contains("; upgrade in "), text);
         assertFalse(text.matches(".*no (node was upgraded|upgrade reached|command was sent).*"), text);
     }
 
