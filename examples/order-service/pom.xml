@@ -78,11 +78,16 @@
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <version>2.3.232</version>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-pekko</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-kafka</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -94,6 +99,22 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Builds the previous version for the upgrade. A real project would name its last release instead. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>v1</id>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>${project.basedir}/src/v1/java</compileSourceRoots>
+              <outputDirectory>${project.build.directory}/v1-classes</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Copies the dependencies for use with the heddle command. -->
         <artifactId>maven-dependency-plugin</artifactId>

@@ -242,12 +242,27 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
+     * Returns {@code TOPIC-all-published}: after all faults have ended, the topic has each of some values.
+     *
+     * @param within the virtual time that the application needs to recover and to publish
+     * @param expected returns the values that must be published, such as the orders that clients were told of
+     */
+    public Property published(String topic, Duration within, Function<States, ? extends Collection<String>> expected) {
+        return RecordCheck.eventually(topic + "-all-published", within, states -> !expected.apply(states).isEmpty(),
+                states -> {
+                    Set<String> stored = new HashSet<>(values(topic));
+                    return expected.apply(states).stream().filter(value -> !stored.contains(value)).findFirst()
+                            .map(value -> '"' + value + "\" was never published to " + topic);
+                });
+    }
+
+    /**
      * Returns {@code TOPIC-records-survive}: after all faults have ended, the topic has each acknowledged record.
      *
      * @param within the virtual time that the brokers need to recover
      */
     public Property acknowledgedRecordsSurvive(String topic, Duration within) {
-        return RecordCheck.eventually(topic + "-records-survive", within, () -> !acknowledged(topic).isEmpty(), states -> {
+        return RecordCheck.eventually(topic + "-records-survive", within, states -> !acknowledged(topic).isEmpty(), states -> {
             List<String> leaders = running().leaders(topic);
             for (int partition = 0; partition < leaders.size(); partition++) {
                 ((ReadStates) states).read("the leader of " + topic + "-" + partition, leaders.get(partition));

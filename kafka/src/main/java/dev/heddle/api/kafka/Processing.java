@@ -42,7 +42,7 @@ public final class Processing {
      *     seconds by default, so allow two minutes or more.
      */
     public Property atLeastOnce(Duration within) {
-        return RecordCheck.eventually(topic + "-all-processed", within, () -> !kafka.acknowledged(topic).isEmpty(),
+        return RecordCheck.eventually(topic + "-all-processed", within, states -> !kafka.acknowledged(topic).isEmpty(),
                 states -> {
                     Set<?> done = new HashSet<>(processed.apply(states));
                     return kafka.acknowledged(topic).stream().filter(record -> !done.contains(identity.apply(record)))

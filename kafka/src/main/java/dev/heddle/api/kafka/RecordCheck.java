@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -22,10 +21,10 @@ final class RecordCheck {
 
     /** @param wrong returns the text of the violation, if the property does not hold yet */
     static Property eventually(
-            String id, Duration within, BooleanSupplier hasRecords, Function<States, Optional<String>> wrong) {
+            String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<String>> wrong) {
         return DefinedProperty.within(within, scenario -> GeneralInvariants.eventually(id,
                 () -> new FinalStateMonitor(id, scenario,
-                        states -> ((ReadStates) states).verdict(hasRecords.getAsBoolean(), wrong.apply(states)), false)));
+                        states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)), false)));
     }
 
     /** @param wrong returns the text of a violation; it is called only if the processed values have changed */

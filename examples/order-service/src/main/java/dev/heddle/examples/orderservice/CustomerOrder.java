@@ -14,7 +14,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 /** An order. Placing it a second time changes nothing. */
 public final class CustomerOrder
         extends
-            EventSourcedBehavior<CustomerOrder.Command, CustomerOrder.Placed, CustomerOrder.State> {
+            EventSourcedBehavior<CustomerOrder.Command, OrderPlaced, CustomerOrder.State> {
 
     static final EntityTypeKey<Command> KEY = EntityTypeKey.create(Command.class, "Order");
     static final String TAG = "placed";
@@ -27,8 +27,6 @@ public final class CustomerOrder
     public record Place(String customer, ActorRef<State> replyTo) implements Command {}
 
     public record Get(ActorRef<State> replyTo) implements Command {}
-
-    public record Placed(String orderId, String customer) implements Json {}
 
     public record State(boolean placed, String customer) implements Json {}
 
@@ -46,26 +44,26 @@ public final class CustomerOrder
     }
 
     @Override
-    public CommandHandler<Command, Placed, State> commandHandler() {
+    public CommandHandler<Command, OrderPlaced, State> commandHandler() {
         return newCommandHandlerBuilder().forAnyState()
                 .onCommand(Place.class, this::place)
                 .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), state))
                 .build();
     }
 
-    private Effect<Placed, State> place(State state, Place request) {
+    private Effect<OrderPlaced, State> place(State state, Place request) {
         return state.placed()
                 ? Effect().reply(request.replyTo(), state)
-                : Effect().persist(new Placed(id, request.customer())).thenReply(request.replyTo(), placed -> placed);
+                : Effect().persist(new OrderPlaced(id, request.customer())).thenReply(request.replyTo(), placed -> placed);
     }
 
     @Override
-    public EventHandler<State, Placed> eventHandler() {
+    public EventHandler<State, OrderPlaced> eventHandler() {
         return (state, placed) -> new State(true, placed.customer());
     }
 
     @Override
-    public Set<String> tagsFor(Placed event) {
+    public Set<String> tagsFor(OrderPlaced event) {
         return Set.of(TAG);
     }
 }

@@ -1,7 +1,6 @@
 package dev.heddle.examples.orderservice;
 
 import com.typesafe.config.Config;
-import dev.heddle.examples.orderservice.CustomerOrder.Placed;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,7 +20,7 @@ import org.apache.pekko.projection.javadsl.Handler;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
 
 /** The projection that publishes each order to Kafka at least once. The key is the customer, the value the order. */
-final class OrderPublisher extends Handler<EventEnvelope<Placed>> {
+final class OrderPublisher extends Handler<EventEnvelope<OrderPlaced>> {
 
     private final SendProducer<String, String> producer;
     private final Config config;
@@ -38,7 +37,7 @@ final class OrderPublisher extends Handler<EventEnvelope<Placed>> {
         var producer = new SendProducer<>(settings, system);
         var projection = JdbcProjection.atLeastOnceAsync(
                 ProjectionId.of("publisher", CustomerOrder.TAG),
-                EventSourcedProvider.<Placed>eventsByTag(system, JdbcReadJournal.Identifier(), CustomerOrder.TAG),
+                EventSourcedProvider.<OrderPlaced>eventsByTag(system, JdbcReadJournal.Identifier(), CustomerOrder.TAG),
                 () -> ShopTransaction.begin(config),
                 () -> new OrderPublisher(producer, config),
                 system);
@@ -48,8 +47,8 @@ final class OrderPublisher extends Handler<EventEnvelope<Placed>> {
 
     /** Sends an order. The projection saves its offset when the returned stage completes. */
     @Override
-    public CompletionStage<Done> process(EventEnvelope<Placed> envelope) {
-        Placed order = envelope.event();
+    public CompletionStage<Done> process(EventEnvelope<OrderPlaced> envelope) {
+        OrderPlaced order = envelope.event();
         var message = new ProducerRecord<>(config.getString("kafka.topic"), order.customer(), order.orderId());
         CompletionStage<Done> acknowledged = producer.send(message).thenApply(metadata -> Done.getInstance());
         return config.getBoolean("orders.await-acknowledgement")
