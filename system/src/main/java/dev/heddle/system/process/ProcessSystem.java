@@ -53,7 +53,7 @@ public final class ProcessSystem extends ScenarioSystem {
         receptions = new Reception[world.size()];
         pauseNanos = new long[world.size()];
         servers = new Servers(definition, world, jvm.tcp());
-        upgrades = new UpgradeRemarks(world, commands != null);
+        upgrades = new UpgradeRemarks(world, definition);
         this.installations = installations;
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());
         world.nodes().stream().filter(node -> installations.get(node.index()).old() != null)

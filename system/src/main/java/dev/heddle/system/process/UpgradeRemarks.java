@@ -1,16 +1,19 @@
 package dev.heddle.system.process;
 
+import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
 
 /** Lets the result of a search name the stages of an upgrade that no execution has reached. */
-record UpgradeRemarks(World world, boolean hasCommands) {
+record UpgradeRemarks(World world, Definition scenario) {
     private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
     private static final String NOT_COMPLETED =
             "no upgrade reached all nodes (an upgraded node did not rejoin, or runsFor is too short)";
     private static final String NO_COMMAND = "no command was sent while both versions ran";
+    private static final String ONLY_LOGGED =
+            "messages that the other version cannot deserialize (real remoting only logs and drops them)";
 
     void started(Node node) {
         if (node.version() != AppVersion.ONLY) {
@@ -18,7 +21,8 @@ record UpgradeRemarks(World world, boolean hasCommands) {
         }
         if (node.version() == AppVersion.NEW) {
             warnUnless(!runs(AppVersion.OLD), NOT_COMPLETED);
-            if (hasCommands && runs(AppVersion.OLD)) {
+            warnUnless(!scenario.realRemoting, ONLY_LOGGED);
+            if (scenario.commands() != null && runs(AppVersion.OLD)) {
                 warnUnless(false, NO_COMMAND);
             }
         }

@@ -101,6 +101,12 @@ class UpgradeTest {
     }
 
     @Test
+    void aPassWithRealRemotingSaysThatUnreadableMessagesAreNotNoticed() {
+        String text = fuzz("journal --target-option remoting=real", ExitCode.OK);
+        assertTrue(text.contains("real remoting only logs and drops them"), text);
+    }
+
+    @Test
     void aJournalThatKeepsObjectsIsRefused() {
         String text = fuzz("keptObjects", ExitCode.REJECTED);
         assertTrue(text.contains("test-serialization = on"), text);
