@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
-
+import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;
@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.sql.Driver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,6 +35,8 @@ final class ClassStatics {
 
     /** The constants of an enum that each process constructs; otherwise empty. */
     final List<Object> constants;
+    /** True if the fields belong to a {@linkplain SimulatedJvm#shareDatabase shared database}, if there is one. */
+    final boolean isOfDatabase;
 
     private final Class<?> type;
     /** The static fields, followed by the fields of each constant. */
@@ -58,6 +61,7 @@ final class ClassStatics {
 
     private ClassStatics(Class<?> type) {
         this.type = type;
+        isOfDatabase = SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName()) && !Driver.class.isAssignableFrom(type);
         Class<?> superclass = type.getSuperclass();
         ClassStatics above = superclass == null || superclass.getModule().isNamed() ? null : of(superclass);
         parent = above == null || above.initializer != null ? above : above.parent;

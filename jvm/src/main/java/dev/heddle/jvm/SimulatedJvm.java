@@ -22,7 +22,6 @@ import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.lang.invoke.MethodHandles;
-import java.sql.Driver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -178,9 +177,7 @@ public final class SimulatedJvm {
 
     /** Returns the static state that holds the fields of a class for a process. */
     StaticState staticsOf(Class<?> type, SimulatedProcess process) {
-        boolean shared = sharesDatabase && SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName())
-                && !Driver.class.isAssignableFrom(type);
-        return (shared ? background : process).statics;
+        return (sharesDatabase && ClassStatics.of(type).isOfDatabase ? background : process).statics;
     }
 
     /** Starts a process for the current incarnation of a node. */

@@ -45,6 +45,8 @@ final class Spinning {
 
     /** The number of samples after which any work counts as a loop, such as a recursive search with a deadline. */
     private static final int MAX_SAMPLES = 2_000;
+    /** The number of selects without a result and without a wait, after which a thread counts as waiting. */
+    private static final int MAX_EMPTY_SELECTS = 10;
 
     private final SimulatedThread thread;
 
@@ -73,6 +75,7 @@ final class Spinning {
     private long placesAfter;
     private long placesLater;
     private int passed;
+    private int emptySelects;
     private boolean pausing;
 
     /** The thread's number of suspensions after its last pause. */
@@ -86,6 +89,7 @@ final class Spinning {
         owedNanos = 0;
         dueNanos = FIRST_PAUSE_NANOS;
         stacks.clear();
+        emptySelects = 0;
         samples = 0;
         repeats = 0;
         pausedNanos = 0;
@@ -133,6 +137,13 @@ final class Spinning {
         } else if (pausedNanos < PRECISION * GIVE_WAY_NANOS || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS)) {
             owedNanos = 0;
             pause(GIVE_WAY_NANOS);
+        }
+    }
+
+    /** Charges a thread that has found no socket ready, and does not block. Such a loop waits for another thread. */
+    void selectsInVain() {
+        if (canPause() && ++emptySelects > MAX_EMPTY_SELECTS) {
+            giveWay(YIELD_NANOS);
         }
     }
 

@@ -15,6 +15,9 @@ public final class WaitingThreads implements WaitQueue {
     public boolean await(BooleanSupplier condition, long nanos) {
         SimulatedThread thread = SimulatedThread.current();
         Port port = thread.process.jvm.port;
+        if (nanos == 0 && !condition.getAsBoolean()) {
+            thread.spinning.selectsInVain();
+        }
         long start = port.nowNanos();
         while (!condition.getAsBoolean()) {
             long left = nanos == FOREVER ? FOREVER : nanos - (port.nowNanos() - start);

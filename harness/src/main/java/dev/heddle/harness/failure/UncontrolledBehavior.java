@@ -1,7 +1,6 @@
 package dev.heddle.harness.failure;
 
 import dev.heddle.harness.invariant.CauseChain;
-
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.UnreadableException;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
 
     /** Returns true if an exception, or one of its causes, comes from a refused call. */
     public static boolean isRefusal(Throwable thrown) {
-        return CauseChain.anyMatch(thrown, cause -> CauseChain.says(cause, REFUSED));
+        return CauseChain.anyMatch(thrown, cause -> CauseChain.says(cause, REFUSED) || cause instanceof UnsatisfiedLinkError);
     }
 
     /** The stack of a thread that does not return. */
