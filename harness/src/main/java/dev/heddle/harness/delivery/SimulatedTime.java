@@ -8,9 +8,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Latency;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Simulated time: every message and task takes a latency, every timer fires when it is due, and the earliest of them
@@ -81,19 +79,13 @@ public final class SimulatedTime extends TimeModel {
     @Override
     void reset(long newSeed) {
         Arrays.fill(links, null);
-        reseed(newSeed);
+        seed = newSeed;
+        slowestMicros = SLOWEST_MICROS.quantile(unit(Mix64.mix(seed)));
         holds = 0;
         lossless = false;
         usesServices = false;
         firstTimer = null;
         known = false;
-    }
-
-    /** Draws all further latencies from another seed. */
-    public void reseed(long newSeed) {
-        seed = newSeed;
-        slowestMicros = SLOWEST_MICROS.quantile(unit(Mix64.mix(seed)));
-        Stream.of(links).filter(Objects::nonNull).forEach(link -> link.seed = Mix64.mix(link.seed, seed));
     }
 
     /** Returns the message, timer or task that happens next, or null if nothing is pending. */

@@ -99,11 +99,6 @@ public final class Outline {
         return resumption == null ? null : resumption.resumesAt();
     }
 
-    /** Returns the step in which the preempted code of a step goes on, or -1 if it never does. */
-    public int resumedIn(int step) {
-        return lastStepOf.getOrDefault(resumption(step), -1);
-    }
-
     /** Returns the step that created the message, timer or task of a step, or -1. */
     public int cause(int step) {
         Message message = messages.get(handover(step));

@@ -47,7 +47,6 @@ class OutlineTest {
         assertTrue(outline.isMinor(2));
         assertEquals("Racy.java:7", outline.preemptedAt(3));
         assertTrue(outline.isMeanwhile(4));
-        assertEquals(5, outline.resumedIn(3));
     }
 
     @Test

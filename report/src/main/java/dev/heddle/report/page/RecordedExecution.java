@@ -1,7 +1,6 @@
 package dev.heddle.report.page;
 
 import dev.heddle.minimizer.explanation.FirstDifference;
-import dev.heddle.minimizer.explanation.Odds;
 import dev.heddle.minimizer.explanation.Sentences;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.SpaceTime;
@@ -19,17 +18,16 @@ import java.util.stream.Stream;
  *
  * @param name its display name, such as {@code minimized}
  * @param sources the lines of the files that the story names, as far as they were found
- * @param odds the results of reruns, or null
  */
 public record RecordedExecution(
-        String name, SpaceTime diagram, Story story, SortedMap<String, List<String>> sources, Odds odds) {
+        String name, SpaceTime diagram, Story story, SortedMap<String, List<String>> sources) {
     /** @param source returns the lines of a file such as {@code Cart.java}, or none */
     public static RecordedExecution of(
             String name, SpaceTime diagram, Story story, Function<String, List<String>> source) {
         SortedMap<String, List<String>> sources = new TreeMap<>();
         Stream.concat(story.failing().stream(), story.passing().stream()).map(line -> line.place().split(":")[0])
                 .filter(file -> !file.isEmpty()).forEach(file -> sources.computeIfAbsent(file, source));
-        return new RecordedExecution(name, diagram, story, sources, null);
+        return new RecordedExecution(name, diagram, story, sources);
     }
 
     Json json() {
@@ -40,9 +38,6 @@ public record RecordedExecution(
                         .put("ending", story.ending()))
                 .put("sources", sources)
                 .put("actors", actors())
-                .put("odds", odds == null ? null
-                        : new Json().put("reruns", odds.reruns()).put("moments", odds.moments())
-                                .put("lines", odds.lines()))
                 .put("execution", JsonEvents.object(diagram));
     }
 

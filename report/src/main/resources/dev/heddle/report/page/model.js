@@ -25,7 +25,6 @@ class Execution {
     this.told = raw.story.failing.filter(line => line.told);
     this.sources = new Map(Object.entries(raw.sources));
     this.actors = new Map(Object.entries(raw.actors));
-    this.odds = raw.odds;
     this.run = raw.execution;
     this.steps = this.run.steps;
     this.messages = this.run.messages;

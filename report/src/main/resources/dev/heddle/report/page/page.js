@@ -122,7 +122,6 @@ function counted(count, one, many) { return `${count} ${count === 1 ? one : many
 /** Shows a long execution in simulated time as a timeline. Returns the timeline, or null. */
 function incident(execution) {
   $("incident").hidden = !execution.timed || execution.count < STEPS_FOR_TIMELINE || execution.test !== null;
-  $("odds").textContent = execution.odds?.lines.join("\n") ?? "";
   return $("incident").hidden ? null : new Timeline(execution, page);
 }
 

@@ -53,7 +53,6 @@ class Timeline {
     this.#axis();
     this.#network();
     execution.lanes.forEach((lane, index) => lane.client || this.#node(index));
-    if (execution.odds) { this.#odds(execution.odds); }
   }
 
   /** Moves the cursor to a step. */
@@ -132,16 +131,6 @@ class Timeline {
     const lost = members.filter(each => each.endsWith("unreachable")).map(each => each.split(" ")[0]);
     const own = members.find(each => each.startsWith(name + " "))?.split(" ")[1] ?? "running";
     return lost.length === 0 ? own : `${own}, cannot reach ${lost.join(", ")}`;
-  }
-
-  /** Plots the share of the reruns that fail if they differ from this execution only after a moment. */
-  #odds({reruns, moments}) {
-    const strip = html("div", "strip odds", null, this.#lane("reruns that fail", ""));
-    moments.forEach(({step, failures}, i) => {
-      const bar = this.#button("bar-of-odds", "", step, `${failures} of ${reruns} reruns fail`, strip);
-      bar.style.width = this.#percent(moments[i + 1]?.step ?? this.execution.count) - this.#percent(step) + "%";
-      bar.style.height = 100 * failures / reruns + "%";
-    });
   }
 
   #strip(spans, classOf, track) {

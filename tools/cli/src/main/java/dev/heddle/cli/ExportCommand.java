@@ -74,7 +74,7 @@ final class ExportCommand extends Subcommand {
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath, 0);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
         ReplayVerdict verdict = recorded.verdict();
         if (!recorded.followed()) {
             verdict.lines().forEach(output()::note);

@@ -15,21 +15,16 @@ import java.nio.file.Path;
 
 /** A saved schedule that was replayed and recorded, to be shown or exported. */
 record RecordedSchedule(RecordedExecution execution, ReplayVerdict verdict) {
-    /**
-     * Replays a schedule. The execution is named after the file, without its extension.
-     *
-     * @param reruns the number of executions for each variant of the schedule; 0 to run no variants
-     */
-    static RecordedSchedule of(Environment environment, ScheduleFile source, ClassPathOption classPath, int reruns) {
+    /** Replays a schedule. The execution is named after the file, without its extension. */
+    static RecordedSchedule of(Environment environment, ScheduleFile source, ClassPathOption classPath) {
         if (source.schedule().events().isEmpty()) {
             throw new UsageException(source.name() + ": the schedule has no events; name one that 'fuzz' has saved");
         }
         String name = Path.of(source.name()).getFileName().toString().replaceFirst("\\.schedule$", "");
         try (ResolvedTarget target = environment.open(source.schedule().header(), classPath)) {
-            environment.status().begins("replaying " + name + (reruns == 0 ? "" : " and its variants"));
+            environment.status().begins("replaying " + name);
             RecordedReplay replay = source.followed(() -> RecordedReplay.of(name, source.schedule(), target, null));
-            return new RecordedSchedule((reruns == 0 ? replay : replay.withOdds(target, reruns)).execution(),
-                    ReplayVerdict.of(source, replay.result()));
+            return new RecordedSchedule(replay.execution(), ReplayVerdict.of(source, replay.result()));
         } catch (UsageException e) {
             throw e.about(source.name());
         }

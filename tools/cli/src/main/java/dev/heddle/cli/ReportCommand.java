@@ -3,7 +3,6 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.report.page.ReportPage;
-import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,12 +26,6 @@ final class ReportCommand extends Subcommand {
             description = "The HTML file (default: the schedule's name with .html).")
     private String page;
 
-    @Option(
-            names = "--reruns",
-            paramLabel = "N",
-            description = "Show when the failure became certain, and how exact the times must be, from N reruns each.")
-    private int reruns;
-
     @Mixin
     private ClassPathOption classPath;
 
@@ -41,13 +34,10 @@ final class ReportCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        if (reruns < 0) {
-            throw new UsageException("--reruns must not be negative");
-        }
         if (page != null) {
             TextFile.check(OUT, page, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath, reruns);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
         if (!recorded.followed()) {
             recorded.verdict().lines().forEach(output()::line);
             return finished(recorded, null);
@@ -62,9 +52,6 @@ final class ReportCommand extends Subcommand {
         ReportPage report = new ReportPage(List.of(recorded.execution()), command, null);
         TextFile.write(environment(), OUT, written, report.html());
         output().detail(recorded.verdict().lines().get(0));
-        if (reruns > 0) {
-            recorded.execution().odds().lines().forEach(output()::line);
-        }
         output().line("report: " + written);
         return finished(recorded, written);
     }
