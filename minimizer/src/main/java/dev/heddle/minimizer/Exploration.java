@@ -1,12 +1,8 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.random.Rng;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,26 +21,20 @@ final class Exploration {
     private static final double MIN_EFFORT = 0.1;
     private static final double MAX_EFFORT = 4;
 
-    /** The most that a mutation may add to the size. Larger results rarely shrink enough. */
-    private static final int MAX_GROWTH = 1;
-
     private final WorkerPool workers;
     private final Plan plan;
     private final Budget budget;
     private final long replays;
-    private final Runnable tick;
-    private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private final List<SeenExecutions> seen = Stream.generate(SeenExecutions::new).limit(WALKS).toList();
 
     private Execution best;
 
     /** @param replays the number of replays without gain after which exploration ends, for the usual length */
-    Exploration(WorkerPool workers, Plan plan, Budget budget, long replays, Runnable tick) {
+    Exploration(WorkerPool workers, Plan plan, Budget budget, long replays) {
         this.workers = workers;
         this.plan = plan;
         this.budget = budget;
         this.replays = replays;
-        this.tick = tick;
     }
 
     /**
@@ -52,7 +42,7 @@ final class Exploration {
      *
      * @param starts executions with the same violation, the smallest first
      */
-    SearchResult run(List<Execution> starts) {
+    Execution run(List<Execution> starts) {
         best = starts.get(0);
         List<Execution> ends = starts;
         long shrinking = budget.replays();
@@ -63,7 +53,7 @@ final class Exploration {
             lastGain = Size.BY_COUNT.compare(smallest, best) < 0 ? round : lastGain;
             best = Size.ORDER.compare(smallest, best) < 0 ? smallest : best;
         }
-        return new SearchResult(best, List.of(), otherViolations);
+        return best;
     }
 
     /**
@@ -88,49 +78,17 @@ final class Exploration {
     }
 
     private List<Execution> walk(int round, List<Execution> starts) {
-        long replaysOfWalk = replaysOfWalk();
-        List<Function<Experiment, SearchResult>> tasks = new ArrayList<>();
-        for (int i = 0; i < WALKS; i++) {
-            Rng rng = Rng.ofExecution(round, i);
-            Execution start = starts.get(i % starts.size());
-            SeenExecutions seenByWalk = seen.get(i);
-            tasks.add(experiment -> {
-                Search search = Search.optional(experiment, start.violation(), budget, replaysOfWalk);
-                return new SearchResult(walk(search, start, rng, seenByWalk), List.of(), search.otherViolations());
-            });
-        }
-        List<Execution> ends = new ArrayList<>();
-        for (SearchResult result : workers.runAll(tasks, tick)) {
-            result.otherViolations().forEach(otherViolations::putIfAbsent);
-            ends.add(result.execution());
-        }
-        return ends;
+        long limit = replaysOfWalk();
+        List<Search.Result> ends = workers.search(WALKS, (experiment, i) -> {
+            Search search = Search.optional(experiment, starts.get(i % starts.size()), budget, limit);
+            return search.walk(plan, Rng.ofExecution(round, i), limit, seen.get(i));
+        });
+        return ends.stream().map(Search.Result::execution).toList();
     }
 
     /** Returns the replays of a walk in one round. */
     private long replaysOfWalk() {
         double equalPart = (double) replays / (WALKS * ROUNDS_WITHOUT_GAIN);
         return Math.max(1, (long) (equalPart * Size.effort(best, MIN_EFFORT, MAX_EFFORT)));
-    }
-
-    /** Changes and shrinks an execution repeatedly, and continues from every result that is not longer. */
-    private Execution walk(Search search, Execution start, Rng rng, SeenExecutions seenByWalk) {
-        Execution current = start;
-        seenByWalk.add(start);
-        // Candidates that were tried before cost no replay, so the number of changes needs a limit as well.
-        for (long changes = search.replaysLeft(); changes > 0 && !search.isOver(); changes--) {
-            Execution changed = search.run(plan.mutation().mutate(current, rng));
-            if (changed == null || Size.total(changed) > Size.total(current) + MAX_GROWTH) {
-                continue;
-            }
-            Execution end = seenByWalk.add(changed)
-                    ? new Descent(search, List.of(plan.singles()), seenByWalk::add).run(changed, rng)
-                    : changed;
-            if (Size.total(end) <= Size.total(current)) {
-                current = end;
-                budget.reached(end);
-            }
-        }
-        return current;
     }
 }

@@ -6,11 +6,10 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized.Ending;
+import dev.heddle.minimizer.Search.Result;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>Replays the schedule twice, to be sure that its violation is repeatable.
- *   <li>Shrinks it several times, with the candidates in different orders ({@link Descent}). If wanted, also shrinks
+ *   <li>Shrinks it several times, with the candidates in different orders ({@link Search}). If wanted, also shrinks
  *       other executions with the same violation.
  *   <li>Escapes local minima by random changes, until the gains stop ({@link Exploration}).
  *   <li>Makes the result easier to read, and checks that no single event can be removed.
@@ -43,7 +42,8 @@ public final class Minimizer {
     private final MinimizerOptions options;
     private final MinimizerListener listener;
     private final Budget budget;
-    private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
+    private final List<Stage> stages = new ArrayList<>();
+    private boolean oneMinimal;
     private String activity = "start";
 
     /**
@@ -78,22 +78,18 @@ public final class Minimizer {
         Execution start = reproduce(schedule);
         budget.reached(start);
         Plan plan = plans.apply(start);
-        List<Stage> stages = new ArrayList<>();
         Execution result;
-        boolean oneMinimal;
-        try (WorkerPool workers = new WorkerPool(experiments, options.jobs())) {
-            List<SearchResult> shrunk = shrink(workers, plan, start);
-            stages.addAll(shrunk.get(0).stages());
-            result = tidy(workers, plan, explore(workers, plan, shrunk, stages, startNanos), stages);
-            oneMinimal = !budget.isOver()
-                    && workers.run(e -> isOneMinimal(required(e, result), plan.singles(), result), this::tick);
+        WorkerPool workers = new WorkerPool(experiments, options.jobs(), this::tick);
+        try (workers) {
+            List<Execution> shrunk = shrink(workers, plan, start);
+            result = tidy(workers, plan, options.brief() ? shrunk.get(0) : explore(workers, plan, shrunk, startNanos));
         }
         // Confirming starts the target twice, which takes seconds for a cluster.
         if (ending() != Ending.TIME) {
             confirm(result);
         }
         return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
-                oneMinimal, ending(), List.copyOf(otherViolations.values()));
+                oneMinimal, ending(), workers.otherViolations());
     }
 
     /** Ends minimizing soon, with the smallest execution so far. Any thread may call this. */
@@ -134,9 +130,9 @@ public final class Minimizer {
         Candidate candidate = new Candidate(schedule, Matching.EQUAL);
         List<Execution> runs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            try (WorkerPool fresh = new WorkerPool(experiments, 1)) {
+            try (WorkerPool fresh = new WorkerPool(experiments, 1, this::tick)) {
                 budget.countReplay();
-                runs.add(fresh.run(experiment -> experiment.run(candidate), this::tick));
+                runs.add(fresh.run(experiment -> experiment.run(candidate)));
             }
         }
         return runs;
@@ -152,107 +148,60 @@ public final class Minimizer {
     }
 
     /** Returns the results of several descents, the smallest first. */
-    private List<SearchResult> shrink(WorkerPool workers, Plan plan, Execution start) {
+    private List<Execution> shrink(WorkerPool workers, Plan plan, Execution start) {
         activity = "shrinking";
-        List<Function<Experiment, SearchResult>> tasks = new ArrayList<>();
-        tasks.add(experiment -> descend(required(experiment, start), plan.shrinking(), start, null));
-        for (int i = 1; i < (options.brief() ? BRIEF_DESCENTS : DESCENTS); i++) {
-            Rng order = Rng.ofExecution(start.events().size(), i);
-            tasks.add(experiment -> descend(optional(experiment, start), plan.shrinking(), start, order));
-        }
-        List<SearchResult> results = new ArrayList<>(workers.runAll(tasks, this::tick));
+        int descents = options.brief() ? BRIEF_DESCENTS : DESCENTS;
+        List<Result> results = new ArrayList<>(workers.search(descents, (experiment, i) -> i == 0
+                ? Search.required(experiment, start, budget).descend(plan.shrinking(), null)
+                : optional(experiment, start).descend(plan.shrinking(), Rng.ofExecution(start.events().size(), i))));
         if (options.afresh()) {
-            Execution smallest = results.stream().map(SearchResult::execution).min(Size.ORDER).orElseThrow();
+            Execution smallest = results.stream().map(Result::execution).min(Size.ORDER).orElseThrow();
             results.addAll(shrinkOthers(workers, plan, start, smallest));
         }
-        results.forEach(this::addOtherViolations);
-        results.sort(Comparator.comparing(SearchResult::execution, Size.ORDER));
-        List<SearchResult> smaller = results.stream().filter(result -> result.execution() != start).toList();
-        return smaller.isEmpty() ? results : smaller;
+        if (results.stream().anyMatch(result -> result.execution() != start)) {
+            results.removeIf(result -> result.execution() == start);
+        }
+        results.sort(Comparator.comparing(Result::execution, Size.ORDER));
+        stages.addAll(results.get(0).stages());
+        return results.stream().map(Result::execution).toList();
     }
 
     /**
      * Looks for other executions with the same violation, and shrinks them. A smaller cluster is tried first: removing
      * a node changes the quorums, so shrinking rarely achieves it.
      */
-    private List<SearchResult> shrinkOthers(WorkerPool workers, Plan plan, Execution start, Execution smallest) {
+    private List<Result> shrinkOthers(WorkerPool workers, Plan plan, Execution start, Execution smallest) {
         Header same = start.schedule().header();
         int fewer = Math.max(MIN_CLUSTER, Math.min(smallest.nodes().size(), same.nodes() - 1));
         List<Header> headers = fewer < same.nodes() ? List.of(same.withNodes(fewer), same) : List.of(same);
         long attempts = (long) (USUAL_ATTEMPTS * Size.effort(smallest, 1, MAX_EFFORT));
-        List<Function<Experiment, SearchResult>> tasks = new ArrayList<>();
-        for (int i = 0; i < OTHER_EXECUTIONS; i++) {
-            long first = i * attempts;
-            tasks.add(experiment -> {
-                Search search = optional(experiment, start);
-                return shrinkOther(search, plan, start, search.firstRandom(headers, first, attempts));
-            });
-        }
-        return workers.runAll(tasks, this::tick);
+        return workers.search(OTHER_EXECUTIONS, (experiment, i) -> optional(experiment, start)
+                .descendFromOther(plan.shrinking(), headers, i * attempts, attempts));
     }
 
-    /** Shrinks another execution; returns the start if that is null. */
-    private static SearchResult shrinkOther(Search search, Plan plan, Execution start, Execution other) {
-        if (other == null) {
-            return new SearchResult(start, List.of(), search.otherViolations());
-        }
-        SearchResult result = descend(search, plan.shrinking(), other, null);
-        List<Stage> stages = new ArrayList<>();
-        stages.add(Stage.of(Stage.OTHER_EXECUTION, start, other, 0, 0));
-        stages.addAll(result.stages());
-        return new SearchResult(result.execution(), stages, result.otherViolations());
-    }
-
-    private Execution explore(
-            WorkerPool workers, Plan plan, List<SearchResult> shrunk, List<Stage> stages, long startNanos) {
-        if (plan.mutation() == null || options.brief()) {
-            return shrunk.get(0).execution();
-        }
+    private Execution explore(WorkerPool workers, Plan plan, List<Execution> shrunk, long startNanos) {
         activity = Stage.EXPLORATION;
-        SearchResult result = new Exploration(workers, plan, budget, options.replays(), this::tick)
-                .run(shrunk.stream().map(SearchResult::execution).toList());
-        addOtherViolations(result);
+        Execution result = new Exploration(workers, plan, budget, options.replays()).run(shrunk);
         // The replays of the other descents are part of this stage.
         long replays = budget.replays() - stages.stream().mapToLong(Stage::replays).sum();
         long nanos = budget.nanos() - startNanos - stages.stream().mapToLong(Stage::nanos).sum();
-        stages.add(Stage.of(Stage.EXPLORATION, shrunk.get(0).execution(), result.execution(), replays, nanos));
-        return result.execution();
+        stages.add(Stage.of(Stage.EXPLORATION, shrunk.get(0), result, replays, nanos));
+        return result;
     }
 
-    private Execution tidy(WorkerPool workers, Plan plan, Execution start, List<Stage> stages) {
+    private Execution tidy(WorkerPool workers, Plan plan, Execution start) {
         activity = "tidying";
-        SearchResult result =
-                workers.run(e -> descend(required(e, start), plan.tidying(), start, null), this::tick);
-        stages.addAll(result.stages());
-        addOtherViolations(result);
-        return result.execution();
+        return workers.search(1, (experiment, i) -> {
+            Search search = Search.required(experiment, start, budget);
+            Result result = search.descend(plan.tidying(), null);
+            stages.addAll(result.stages());
+            oneMinimal = search.isOneMinimal(plan.singles());
+            return result;
+        }).get(0).execution();
     }
 
-    private Search required(Experiment experiment, Execution like) {
-        return Search.required(experiment, like.violation(), budget);
-    }
-
-    private Search optional(Experiment experiment, Execution like) {
-        return Search.optional(experiment, like.violation(), budget, Long.MAX_VALUE);
-    }
-
-    private static SearchResult descend(Search search, List<Pass> passes, Execution start, Rng order) {
-        Descent descent = new Descent(search, passes);
-        return new SearchResult(descent.run(start, order), descent.stages(), search.otherViolations());
-    }
-
-    /** Returns true if no removal of a single event shows the violation. */
-    private static boolean isOneMinimal(Search search, Pass singles, Execution execution) {
-        Proposals removals = singles.propose(execution, null);
-        Candidate removal = removals.next();
-        while (removal != null && !search.isOver() && search.run(removal) == null) {
-            removal = removals.next();
-        }
-        return removal == null;
-    }
-
-    private void addOtherViolations(SearchResult result) {
-        result.otherViolations().forEach(otherViolations::putIfAbsent);
+    private Search optional(Experiment experiment, Execution start) {
+        return Search.optional(experiment, start, budget, Long.MAX_VALUE);
     }
 
     private void tick() {
@@ -262,7 +211,6 @@ public final class Minimizer {
     /** Shrinks an execution once, on the calling thread, with a limited number of replays. */
     public static Execution shrink(Experiment experiment, List<Pass> passes, Execution start, long maxReplays) {
         Budget endless = new Budget(WallClock::nanos, Long.MAX_VALUE);
-        return descend(Search.optional(experiment, start.violation(), endless, maxReplays), passes, start, null)
-                .execution();
+        return Search.optional(experiment, start, endless, maxReplays).descend(passes, null).execution();
     }
 }

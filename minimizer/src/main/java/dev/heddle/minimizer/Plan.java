@@ -9,7 +9,7 @@ import java.util.List;
  * @param tidying passes that make an execution easier to read and never longer
  * @param singles the pass that removes single events: if it finds nothing, the execution is 1-minimal. Also applied
  *     after each mutation
- * @param mutation the random changes that exploration makes, or null to leave exploration out
+ * @param mutation the random changes that exploration makes
  */
 public record Plan(List<Pass> shrinking, List<Pass> tidying, Pass singles, Mutation mutation) {
     public Plan {

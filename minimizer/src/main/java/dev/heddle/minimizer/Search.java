@@ -1,58 +1,155 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Runs candidates for one task, within a limit of replays, and remembers their results.
+ * One task of the minimizer: it holds an execution, and replaces it by smaller ones with the same violation.
  *
- * <p>The results depend only on the task, never on other tasks or the number of workers.
+ * <p>The result depends only on the task, never on other tasks or the number of workers.
  */
 final class Search {
     private static final int MAX_REMEMBERED = 50_000;
 
+    /** The most that a mutation may add to the size. Larger results rarely shrink enough. */
+    private static final int MAX_GROWTH = 1;
+
     private final Experiment experiment;
-    private final Violation wanted;
     private final Budget budget;
-    private final BooleanSupplier interrupted;
+    private final LongPredicate isOverAfter;
     private final Map<Candidate, Execution> results = new HashMap<>();
+    private final List<Stage> stages = new ArrayList<>();
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
-    private final long maxReplays;
+    private Execution current;
     private long replays;
 
-    /** Returns a search that may use the whole time limit. */
-    static Search required(Experiment experiment, Violation wanted, Budget budget) {
-        return new Search(experiment, wanted, Long.MAX_VALUE, budget, budget::isOver);
+    /** @param otherViolations the first execution with each other violation that occurred, by its shape */
+    record Result(Execution execution, List<Stage> stages, Map<String, Execution> otherViolations) {}
+
+    /** Returns a search that may use the whole budget. */
+    static Search required(Experiment experiment, Execution start, Budget budget) {
+        return new Search(experiment, start, budget, replays -> budget.isOver());
     }
 
     /** Returns a search that stops early, to leave time for required work. */
-    static Search optional(Experiment experiment, Violation wanted, Budget budget, long maxReplays) {
-        return new Search(experiment, wanted, maxReplays, budget, budget::isLow);
+    static Search optional(Experiment experiment, Execution start, Budget budget, long maxReplays) {
+        return new Search(experiment, start, budget, replays -> replays >= maxReplays || budget.isLow());
     }
 
-    private Search(
-            Experiment experiment, Violation wanted, long maxReplays, Budget budget, BooleanSupplier interrupted) {
+    private Search(Experiment experiment, Execution start, Budget budget, LongPredicate isOverAfter) {
         this.experiment = experiment;
-        this.wanted = wanted;
-        this.maxReplays = maxReplays;
         this.budget = budget;
-        this.interrupted = interrupted;
+        this.isOverAfter = isOverAfter;
+        current = start;
+    }
+
+    /**
+     * Applies passes in turn, until none of them finds a smaller execution.
+     *
+     * @param order see {@link Pass#propose}
+     */
+    Result descend(List<Pass> passes, Rng order) {
+        int fruitless = 0;
+        for (int turn = 0; fruitless < passes.size() && !isOver(); turn++) {
+            fruitless = apply(passes.get(turn % passes.size()), order, any -> true) ? 0 : fruitless + 1;
+        }
+        return new Result(current, stages, otherViolations);
+    }
+
+    /** Returns true if the pass has found a smaller execution. The pass ends at the first one that is not new. */
+    private boolean apply(Pass pass, Rng order, Predicate<Execution> isNew) {
+        Execution before = current;
+        long startNanos = budget.nanos();
+        long startReplays = replays;
+        Proposals proposals = pass.propose(current, order);
+        for (Candidate candidate = proposals.next(); candidate != null && !isOver(); candidate = proposals.next()) {
+            Execution execution = mayBeSmaller(candidate) ? run(candidate) : null;
+            if (execution != null && Size.ORDER.compare(execution, current) < 0) {
+                current = execution;
+                budget.reached(execution);
+                if (!isNew.test(execution)) {
+                    break;
+                }
+                proposals.accepted(execution);
+            }
+        }
+        stages.add(Stage.of(pass.name(), before, current, replays - startReplays, budget.nanos() - startNanos));
+        return current != before;
+    }
+
+    private boolean mayBeSmaller(Candidate candidate) {
+        return Size.total(candidate.schedule().events()) <= Size.total(current)
+                && !candidate.equals(new Candidate(current.schedule(), Matching.EQUAL));
+    }
+
+    /**
+     * Shrinks the first random execution that shows the violation, if there is one.
+     *
+     * @param headers the targets to try, one after the other
+     * @param first the number of the first of the executions to try with each
+     */
+    Result descendFromOther(List<Pass> passes, List<Header> headers, long first, long count) {
+        for (Header header : headers) {
+            for (long i = 0; i < count && !isOver(); i++) {
+                long number = first + i;
+                Execution other = wanted(() -> experiment.runRandom(header, number));
+                if (other != null) {
+                    stages.add(Stage.of("other execution", current, other, 0, 0));
+                    current = other;
+                    return descend(passes, null);
+                }
+            }
+        }
+        return new Result(current, stages, otherViolations);
+    }
+
+    /**
+     * Changes and shrinks the execution repeatedly, and continues from every result that is not longer.
+     *
+     * @param maxChanges a second limit, because candidates that were tried before cost no replay
+     * @param seen the executions that need not be shrunk again
+     */
+    Result walk(Plan plan, Rng rng, long maxChanges, SeenExecutions seen) {
+        seen.add(current);
+        for (long changes = 0; changes < maxChanges && !isOver(); changes++) {
+            Execution before = current;
+            Execution changed = run(plan.mutation().mutate(current, rng));
+            if (changed != null && Size.total(changed) <= Size.total(before) + MAX_GROWTH) {
+                current = changed;
+                if (seen.add(changed)) {
+                    apply(plan.singles(), rng, seen::add);
+                }
+                current = Size.total(current) <= Size.total(before) ? current : before;
+                budget.reached(current);
+            }
+        }
+        return new Result(current, List.of(), otherViolations);
+    }
+
+    /** Returns true if all removals of a single event were tried, and none of them shows the violation. */
+    boolean isOneMinimal(Pass singles) {
+        Proposals removals = singles.propose(current, null);
+        Candidate removal = removals.next();
+        while (removal != null && (results.containsKey(removal) || !isOver()) && run(removal) == null) {
+            removal = removals.next();
+        }
+        return removal == null;
     }
 
     /** Returns the execution of a candidate if it shows the wanted violation, else null. */
-    Execution run(Candidate candidate) {
+    private Execution run(Candidate candidate) {
         if (results.containsKey(candidate)) {
             return results.get(candidate);
         }
-        replays++;
-        budget.countReplay();
         Execution execution = wanted(() -> experiment.run(candidate));
         if (results.size() >= MAX_REMEMBERED) {
             results.clear();
@@ -64,78 +161,24 @@ final class Search {
         return execution;
     }
 
-    /**
-     * Returns the first random execution that shows the wanted violation, or null.
-     *
-     * @param headers the targets to try, one after the other
-     * @param first the number of the first of the executions to try with each
-     */
-    Execution firstRandom(List<Header> headers, long first, long count) {
-        for (Header header : headers) {
-            for (long number = first; number < first + count && !isOver(); number++) {
-                Execution found = runRandom(header, number);
-                if (found != null) {
-                    return found;
-                }
-            }
-        }
-        return null;
-    }
-
-    private Execution runRandom(Header header, long number) {
-        replays++;
-        budget.countReplay();
-        return wanted(() -> experiment.runRandom(header, number));
-    }
-
     /** Returns the execution if it shows the wanted violation, else null. Records other violations. */
     private Execution wanted(Supplier<Execution> run) {
+        replays++;
+        budget.countReplay();
         Execution execution;
         try {
             execution = run.get();
         } catch (UncontrolledException e) {
             return null;
         }
-        if (execution != null && !execution.violation().sameShape(wanted)) {
+        if (execution != null && !execution.violation().sameShape(current.violation())) {
             otherViolations.putIfAbsent(execution.violation().shape(), execution);
             return null;
         }
         return execution;
     }
 
-    /** Returns the execution of a candidate if it shows the wanted violation and is smaller than the current one. */
-    Execution runIfSmaller(Candidate candidate, Execution current) {
-        if (Size.total(candidate.schedule().events()) > Size.total(current)
-                || candidate.matching() == Matching.EQUAL && candidate.schedule().equals(current.schedule())) {
-            return null;
-        }
-        Execution execution = run(candidate);
-        if (execution == null || Size.ORDER.compare(execution, current) >= 0) {
-            return null;
-        }
-        budget.reached(execution);
-        return execution;
-    }
-
-    long replays() {
-        return replays;
-    }
-
-    long replaysLeft() {
-        return maxReplays - replays;
-    }
-
-    long nanos() {
-        return budget.nanos();
-    }
-
-    /** Returns true if the replays or the time are used up, or minimizing was stopped. */
-    boolean isOver() {
-        return replays >= maxReplays || interrupted.getAsBoolean();
-    }
-
-    /** Returns the first execution with each other violation that occurred. */
-    Map<String, Execution> otherViolations() {
-        return otherViolations;
+    private boolean isOver() {
+        return isOverAfter.test(replays);
     }
 }

@@ -15,7 +15,6 @@ public record Stage(
         long nanos) {
 
     static final String EXPLORATION = "exploration";
-    static final String OTHER_EXECUTION = "other execution";
 
     /** Returns true if the number of deliveries or externals changed. */
     public boolean changed() {

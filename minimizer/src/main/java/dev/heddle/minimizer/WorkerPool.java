@@ -1,7 +1,8 @@
 package dev.heddle.minimizer;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -9,9 +10,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Threads that run tasks, each with an experiment of its own. */
 final class WorkerPool implements AutoCloseable {
@@ -19,38 +21,44 @@ final class WorkerPool implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
     private final Supplier<? extends Experiment> experiments;
+    private final Runnable tick;
+    private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private final ThreadLocal<Experiment> opened = new ThreadLocal<>();
     private final ThreadPoolExecutor threads;
     private final List<Thread> started = new CopyOnWriteArrayList<>();
 
-    /** @param experiments called on each thread when it runs its first task */
-    WorkerPool(Supplier<? extends Experiment> experiments, int jobs) {
+    /**
+     * @param experiments called on each thread when it runs its first task
+     * @param tick called regularly by the thread that waits for tasks
+     */
+    WorkerPool(Supplier<? extends Experiment> experiments, int jobs, Runnable tick) {
         this.experiments = experiments;
-        AtomicInteger number = new AtomicInteger();
+        this.tick = tick;
         threads = new ThreadPoolExecutor(jobs, jobs, 0, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), work -> {
             Thread thread = new Thread(() -> {
                 work.run();
                 if (opened.get() != null) {
                     opened.get().close();
                 }
-            }, "heddle-minimizer-" + number.incrementAndGet());
+            }, "heddle-minimizer-" + (started.size() + 1));
             thread.setDaemon(true);
             started.add(thread);
             return thread;
         });
     }
 
-    /** Returns the results of all tasks, in their order, and calls {@code tick} regularly while they run. */
-    <T> List<T> runAll(List<Function<Experiment, T>> tasks, Runnable tick) {
-        List<Future<T>> futures = new ArrayList<>();
-        for (Function<Experiment, T> task : tasks) {
-            futures.add(threads.submit(() -> task.apply(experiment())));
-        }
-        List<T> results = new ArrayList<>();
-        for (Future<T> future : futures) {
-            results.add(await(future, tick));
-        }
+    /** Runs searches, which get their numbers from 0, and returns the results in that order. */
+    List<Search.Result> search(int count, BiFunction<Experiment, Integer, Search.Result> search) {
+        List<Future<Search.Result>> futures =
+                IntStream.range(0, count).mapToObj(i -> threads.submit(() -> search.apply(experiment(), i))).toList();
+        List<Search.Result> results = futures.stream().map(this::await).toList();
+        results.forEach(result -> result.otherViolations().forEach(otherViolations::putIfAbsent));
         return results;
+    }
+
+    /** Returns the first execution with each other violation that the searches have met. */
+    List<Execution> otherViolations() {
+        return List.copyOf(otherViolations.values());
     }
 
     private Experiment experiment() {
@@ -61,11 +69,11 @@ final class WorkerPool implements AutoCloseable {
     }
 
     /** Returns the result of one task. */
-    <T> T run(Function<Experiment, T> task, Runnable tick) {
-        return runAll(List.of(task), tick).get(0);
+    <T> T run(Function<Experiment, T> task) {
+        return await(threads.submit(() -> task.apply(experiment())));
     }
 
-    private static <T> T await(Future<T> future, Runnable tick) {
+    private <T> T await(Future<T> future) {
         while (true) {
             try {
                 tick.run();

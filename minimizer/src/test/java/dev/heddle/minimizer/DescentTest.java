@@ -41,11 +41,8 @@ class DescentTest {
     void aPassThatFoundNothingRunsAgainAfterAnotherOneSucceeded() {
         // The second command can be removed only after the first.
         Experiment experiment = new Fake(events -> Fake.numbers(events).equals(List.of(1)) ? null : WANTED);
-        Search search = Search.required(experiment, WANTED, new Budget(() -> 0, Long.MAX_VALUE));
-        Descent descent = new Descent(search, List.of(new Removing(2), new Removing(1)));
-
-        Execution smallest = descent.run(Fake.execution(Fake.commands(1, 2), WANTED), null);
-
+        Execution smallest = Minimizer.shrink(experiment, List.of(new Removing(2), new Removing(1)),
+                Fake.execution(Fake.commands(1, 2), WANTED), Long.MAX_VALUE);
         assertEquals(List.of(), smallest.events());
     }
 }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** Replays candidates on a target. Opens one system for each size of the cluster, and reuses it. */
@@ -62,22 +63,11 @@ public final class EngineExperiment implements Experiment {
     public Execution run(Candidate candidate) {
         Header header = candidate.schedule().header();
         replay = new GuidedReplay(candidate);
-        Coordinator coordinator = coordinator(header.nodes());
-        if (coordinator == null) {
-            return null;
-        }
         if (header.timing().simulated()) {
-            Strategy timed = ScheduleReplay.lenient(candidate.schedule().events());
-            return execution(coordinator, header, outcome(coordinator, header.seed(), timed));
+            return run(header, any -> ScheduleReplay.lenient(candidate.schedule().events()));
         }
-        SkipKnownFairEnds strategy = new SkipKnownFairEnds(replay, header, fairEnds);
-        Outcome outcome = outcome(coordinator, header.seed(), strategy);
-        if (strategy.knownResult() != null) {
-            return strategy.knownResult().orElse(null);
-        }
-        Execution execution = execution(coordinator, header, outcome);
-        strategy.finished(execution);
-        return execution;
+        Strategy skipping = fairEnds.skippingKnown(replay, header);
+        return fairEnds.result(run(header, any -> skipping));
     }
 
     /** In simulated time no message can replace another one, so all matchings are equivalent. */
@@ -88,16 +78,13 @@ public final class EngineExperiment implements Experiment {
 
     @Override
     public Execution runRandom(Header header, long number) {
-        Coordinator coordinator = coordinator(header.nodes());
-        if (coordinator == null) {
-            return null;
-        }
-        Strategy strategy = fresh.strategy(coordinator, new NumberedExecution(header.seed(), number));
-        return execution(coordinator, header, outcome(coordinator, header.seed(), strategy));
+        return run(header, coordinator -> fresh.strategy(coordinator, new NumberedExecution(header.seed(), number)));
     }
 
-    /** Returns the execution that has just ended, or null if there was no violation. */
-    private Execution execution(Coordinator coordinator, Header header, Outcome outcome) {
+    /** Returns null if there is no violation, or no target with the header's number of nodes. */
+    private Execution run(Header header, Function<Coordinator, Strategy> strategy) {
+        Coordinator coordinator = coordinator(header.nodes());
+        Outcome outcome = coordinator == null ? null : outcome(coordinator, header.seed(), strategy.apply(coordinator));
         if (outcome instanceof Outcome.Rejected rejected) {
             throw new UncontrolledException(rejected.uncontrolled());
         }

@@ -1,10 +1,15 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.minimizer.Execution;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A cache of the results of fair ends (fault-free final phases), keyed by the preceding events.
@@ -15,25 +20,40 @@ import java.util.Optional;
 final class FairEnds {
     private static final int MAX_EVENTS = 200_000;
 
-    private final Map<Schedule, Optional<Execution>> known = new HashMap<>();
+    /** The executions, with null for one without a violation. */
+    private final Map<Schedule, Execution> known = new HashMap<>();
     private int events;
+    /** The events of the current execution up to its fair end, or null before that. */
+    private Schedule begun;
 
-    /** Returns the execution, empty if there was no violation, or null if the result is unknown. */
-    Optional<Execution> after(Schedule begun) {
-        return known.get(begun);
+    /** Returns a strategy that follows another one, but ends the execution before a fair end with a known result. */
+    Strategy skippingKnown(Strategy strategy, Header header) {
+        begun = null;
+        return world -> {
+            Action action = strategy.choose(world);
+            if (action instanceof Event event && event.last()) {
+                List<Event> before = new ArrayList<>(world.history().events());
+                before.add(event);
+                begun = new Schedule(header, before);
+            }
+            return known.containsKey(begun) ? null : action;
+        };
+    }
+
+    /** Returns the known result of the execution that has just ended, or else remembers and returns its own. */
+    Execution result(Execution own) {
+        if (begun != null && !known.containsKey(begun)) {
+            if (events > MAX_EVENTS) {
+                forget();
+            }
+            events += begun.events().size() + (own == null ? 0 : own.events().size() + own.fairEndEvents().size());
+            known.put(begun, own);
+        }
+        return known.getOrDefault(begun, own);
     }
 
     void forget() {
         known.clear();
         events = 0;
-    }
-
-    /** @param result the execution, or null if there was no violation */
-    void learn(Schedule begun, Execution result) {
-        if (events > MAX_EVENTS) {
-            forget();
-        }
-        events += begun.events().size() + (result == null ? 0 : result.events().size() + result.fairEndEvents().size());
-        known.put(begun, Optional.ofNullable(result));
     }
 }
