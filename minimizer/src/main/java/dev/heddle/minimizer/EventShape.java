@@ -8,7 +8,6 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.schedule.Event;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Functions on the events of schedules. */
 public final class EventShape {
@@ -40,16 +38,6 @@ public final class EventShape {
     /** Returns true for the first start of a node. */
     public static boolean boot(Event event) {
         return event instanceof Boot;
-    }
-
-    /** Returns the index of the event that begins a fair end, or -1. */
-    public static int fairEnd(List<Event> events) {
-        for (int i = 0; i < events.size(); i++) {
-            if (events.get(i).last()) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /** Returns the message, timer or task that an event concerns, or null if there is none. */
@@ -124,14 +112,6 @@ public final class EventShape {
             end++;
         }
         return text.substring(0, end);
-    }
-
-    /** Returns the events without those at the given indices. */
-    public static List<Event> without(List<Event> events, BitSet removed) {
-        return IntStream.range(0, events.size())
-                .filter(i -> !removed.get(i))
-                .mapToObj(events::get)
-                .collect(Collectors.toUnmodifiableList());
     }
 
     /** Returns events in simulated time, with all from an index on delayed. */

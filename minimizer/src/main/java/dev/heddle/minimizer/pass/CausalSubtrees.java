@@ -17,7 +17,11 @@ final class CausalSubtrees extends SweepPass {
 
     @Override
     List<Candidate> candidates(Execution current, int index) {
-        BitSet group = new Causality(current).subtree(index);
+        BitSet group = Removal.indices(index);
+        for (int i = index + 1; i < current.steps().size(); i++) {
+            int cause = current.steps().get(i).cause();
+            group.set(i, cause >= 0 && group.get(cause));
+        }
         return group.cardinality() == 1
                 ? List.of()
                 : Removal.of(current, group, Matching.FIRST_OF_KIND, Matching.LAST_OF_KIND);

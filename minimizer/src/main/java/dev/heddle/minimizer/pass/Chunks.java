@@ -7,6 +7,7 @@ import dev.heddle.minimizer.Matching;
 import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Proposals;
 import java.util.BitSet;
+import java.util.List;
 
 /** Removes runs of neighbouring events, from half of all events down to two: delta debugging (Zeller 2002). */
 final class Chunks implements Pass {
@@ -69,7 +70,11 @@ final class Chunks implements Pass {
                 return new Sweep(now, order, e -> pieces(e, chunk), (e, index) -> {
                     BitSet removed = new BitSet();
                     removed.set(index * chunk, Math.min(e.events().size(), (index + 1) * chunk));
-                    return Removal.of(e, removed, matchings);
+                    // Without the end of its schedule, an execution rarely gets as far as the violation.
+                    if (e.events().get(e.events().size() - 1).last()) {
+                        removed.clear(e.events().size() - 1);
+                    }
+                    return removed.isEmpty() ? List.of() : Removal.of(e, removed, matchings);
                 });
             }
         };

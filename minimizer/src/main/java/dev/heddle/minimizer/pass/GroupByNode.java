@@ -1,30 +1,22 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.Proposals;
 import dev.heddle.minimizer.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** Moves events next to others of the same node, and commands to their deliveries, to make schedules readable. */
-final class GroupByNode implements Pass {
-    @Override
-    public String name() {
-        return "order";
+final class GroupByNode extends SweepPass {
+    GroupByNode() {
+        super("order");
     }
 
     @Override
-    public Proposals propose(Execution current, Rng order) {
-        return new Sweep(current, null, e -> e.events().size(), GroupByNode::candidates);
-    }
-
-    private static List<Candidate> candidates(Execution current, int index) {
+    List<Candidate> candidates(Execution current, int index) {
         List<Candidate> candidates = new ArrayList<>();
         List<Step> steps = current.steps();
         String node = steps.get(index).node();

@@ -1,6 +1,5 @@
 package dev.heddle.minimizer.pass;
 
-import dev.heddle.harness.event.At;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -50,7 +49,7 @@ final class LastFaults extends ListPass {
 
     private static List<Event> moved(List<Event> events) {
         long earlier = Math.max(0, events.get(0).atNanos() - START_NANOS);
-        return events.stream().<Event>map(event -> new At(event.atNanos() - earlier, At.plain(event))).toList();
+        return EventShape.shifted(events, 0, -earlier);
     }
 
     private static List<Event> rotated(List<Event> events, List<String> nodes, int turn) {

@@ -3,7 +3,6 @@ package dev.heddle.minimizer.pass;
 import dev.heddle.harness.fault.PartitionFault.HealAll;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
-import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
 import java.util.ArrayList;
@@ -17,8 +16,8 @@ final class NoFairEnd extends ListPass {
 
     @Override
     List<Candidate> candidates(Execution current) {
-        int index = EventShape.fairEnd(current.events());
-        if (index < 0) {
+        int index = current.events().size() - 1;
+        if (index < 0 || !current.events().get(index).last()) {
             return List.of();
         }
         List<Event> without = new ArrayList<>(current.events().subList(0, index));

@@ -3,6 +3,7 @@ package dev.heddle.minimizer.pass;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Mutation;
 import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Plan;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ public final class Passes {
     /** Executions with fewer events need no postponing. */
     private static final int LONG = 60;
     private static final double REASSIGNMENTS = 0.65;
-    private static final double POSTPONEMENTS = 0.02;
 
     private Passes() {}
 
@@ -41,7 +41,7 @@ public final class Passes {
     private static Plan timed(Execution start) {
         Pass singles = new Singles();
         List<Pass> shrinking = new ArrayList<>(
-                List.of(new FewerNodes(), new Externals(), Chunks.removed(), new MilderFaults(), singles));
+                List.of(Chunks.removed(), new FewerNodes(), new MilderFaults(), singles));
         if (WholeRounds.starts(start.events()).size() > 1) {
             shrinking.add(0, new WholeRounds());
         }
@@ -53,14 +53,14 @@ public final class Passes {
     }
 
     private static Plan untimed(Set<Move> faults, Execution start) {
+        Mutation reassignments = new ReassignNodes(start.nodes());
+        Mutation edits = new RandomEdits(faults);
         Pass singles = new Singles();
         return new Plan(
-                List.of(new NoFairEnd(), new CausalCut(), new FewerNodes(), new Externals(),
-                        Chunks.postponed(LONG), Chunks.removed(), new CausalSubtrees(), new MilderFaults(), singles),
+                List.of(new NoFairEnd(), new FewerNodes(), Chunks.postponed(LONG),
+                        Chunks.removed(), new CausalSubtrees(), new MilderFaults(), singles),
                 List.of(singles, new CommandTexts(start), new NodeNames(), new GroupByNode()),
                 singles,
-                new MixedMutation(new RandomEdits(faults),
-                        new MixedMutation.Kind(REASSIGNMENTS, new ReassignNodes(start.nodes())),
-                        new MixedMutation.Kind(POSTPONEMENTS, new PostponeEvents())));
+                (current, rng) -> (rng.chance(REASSIGNMENTS) ? reassignments : edits).mutate(current, rng));
     }
 }

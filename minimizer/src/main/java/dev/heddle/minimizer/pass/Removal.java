@@ -2,11 +2,12 @@ package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
-import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Matching;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Creates candidates without some events of an execution. */
 final class Removal {
@@ -14,12 +15,9 @@ final class Removal {
 
     /** Returns a candidate for each matching, in this order. */
     static List<Candidate> of(Execution current, BitSet removed, Matching... matchings) {
-        return of(current, removed, List.of(matchings));
-    }
-
-    static List<Candidate> of(Execution current, BitSet removed, List<Matching> matchings) {
-        List<Event> left = EventShape.without(current.events(), removed);
-        return matchings.stream().map(m -> Candidate.of(current, left, m)).toList();
+        List<Event> left = IntStream.range(0, current.events().size()).filter(i -> !removed.get(i))
+                .mapToObj(current.events()::get).toList();
+        return Stream.of(matchings).map(m -> Candidate.of(current, left, m)).toList();
     }
 
     static BitSet indices(int... indices) {

@@ -26,7 +26,7 @@ final class Singles extends SweepPass {
             return List.of();
         }
         List<Candidate> candidates =
-                new ArrayList<>(Removal.of(current, Removal.indices(index), Matching.SELECTIVE));
+                new ArrayList<>(Removal.of(current, Removal.indices(index), Matching.SELECTIVE.toArray(Matching[]::new)));
         for (int later = index + 1; later < events.size(); later++) {
             if (events.get(later).ends(events.get(index))) {
                 candidates.addAll(Removal.of(current, Removal.indices(index, later), Matching.EQUAL));

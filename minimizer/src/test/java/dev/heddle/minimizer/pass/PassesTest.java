@@ -17,7 +17,6 @@ import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Proposals;
 import dev.heddle.minimizer.Step;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,14 +75,6 @@ class PassesTest {
     }
 
     @Test
-    void theCausalCutKeepsWhatHappenedBeforeTheEnd() {
-        assertEquals(
-                "boot n1; boot n2; boot n3; fire n2 T #1; deliver n2 -> n1 A #1; deliver n1 -> n2 B #1;"
-                        + " deliver n2 -> n1 C #1",
-                lines(all(new CausalCut(), STORY, null).get(0)));
-    }
-
-    @Test
     void singlesTryEveryEventAndEveryFaultWithItsEndInWhateverOrder() {
         List<Event> events = STORY.events();
         for (Rng order : new Rng[] {null, new Rng(1), new Rng(2), new Rng(3), new Rng(4)}) {
@@ -132,13 +123,6 @@ class PassesTest {
     }
 
     @Test
-    void externalsAreRemovedInHalvesAndFaultsWithTheirEnds() {
-        Set<String> texts = texts(new Externals());
-        assertTrue(texts.stream().noneMatch(t -> t.contains("crash") != t.contains("recover")), texts.toString());
-        assertTrue(texts.stream().anyMatch(t -> !t.contains("boot") && !t.contains("crash")), texts.toString());
-    }
-
-    @Test
     void removesANodeWithItsEventsAndRenamesTheLastNode() {
         Candidate candidate = all(new FewerNodes(), STORY, null).get(6);
         assertEquals(2, candidate.schedule().header().nodes());
@@ -176,6 +160,12 @@ class PassesTest {
     }
 
     @Test
+    void chunksKeepTheEndOfASchedule() {
+        Execution timed = execution("at 1s crash n1", "at 2s crash n2", "at 3s crash n3", "at 4s end");
+        assertEquals("at 1s crash n1; at 2s crash n2; at 4s end", lines(all(Chunks.removed(), timed, null).get(0)));
+    }
+
+    @Test
     void onlyLongExecutionsArePostponed() {
         int size = STORY.events().size();
         assertEquals(List.of(), all(Chunks.postponed(size + 1), STORY, null));
@@ -205,58 +195,10 @@ class PassesTest {
     @Test
     void mutationsOfAnEmptyExecutionAreEmpty() {
         Execution nothing = execution();
-        Mutation detour = new MixedMutation(new RandomEdits(Set.of()),
-                new MixedMutation.Kind(0.3, new ReassignNodes(NODES)),
-                new MixedMutation.Kind(0.3, new PostponeEvents()));
+        Mutation detour = Passes.all(Set.of()).apply(STORY).mutation();
         Rng rng = new Rng(1);
         for (int i = 0; i < 200; i++) {
             assertEquals(List.of(), detour.mutate(nothing, rng).schedule().events());
-        }
-    }
-
-    @Test
-    void mixedMutationFallsBackToTheDefault() {
-        Candidate usual = Candidate.of(STORY, List.of(), Matching.EQUAL);
-        Candidate one = Candidate.of(STORY, STORY.events(), Matching.EQUAL);
-        Candidate other = Candidate.of(STORY, STORY.events(), Matching.FIRST_OF_KIND);
-        MixedMutation detour = new MixedMutation((current, rng) -> usual,
-                new MixedMutation.Kind(0.5, (current, rng) -> one),
-                new MixedMutation.Kind(0.2, (current, rng) -> other));
-        Rng rng = new Rng(1);
-        List<Candidate> drawn = IntStream.range(0, 1000).mapToObj(i -> detour.mutate(STORY, rng)).toList();
-        assertEquals(500, Collections.frequency(drawn, one), 60);
-        assertEquals(200, Collections.frequency(drawn, other), 60);
-        assertEquals(300, Collections.frequency(drawn, usual), 60);
-    }
-
-    @Test
-    void postponedEventMovesRightBeforeItsDependent() {
-        Execution story = execution(
-                "boot n3 @n3",
-                "boot n1 @n1",
-                "fire n2 T #1 @n2",
-                "fire n1 T #1 @n1",
-                "fire n1 T #2 @n1",
-                "deliver n2 -> n3 A #1 @n3 <2",
-                "deliver n1 -> n3 B #1 @n3 <3");
-        Set<String> texts = IntStream.range(0, 300)
-                .mapToObj(i -> lines(new PostponeEvents().mutate(story, Rng.ofExecution(1, i))))
-                .collect(Collectors.toSet());
-        String sends = "fire n1 T #1; fire n1 T #2; deliver n2 -> n3 A #1; deliver n1 -> n3 B #1";
-        assertTrue(texts.contains("boot n1; boot n3; fire n2 T #1; " + sends), "before what is sent to it");
-        assertTrue(texts.contains("boot n3; boot n1; fire n1 T #1; fire n1 T #2; fire n2 T #1; deliver n2 -> n3 A #1;"
-                + " deliver n1 -> n3 B #1"), "before what came of it");
-        assertTrue(texts.stream().allMatch(text -> text.indexOf("boot n3") < text.indexOf("fire n2")));
-        assertTrue(texts.stream().allMatch(text -> text.indexOf("fire n2") < text.indexOf("deliver n2")));
-        assertTrue(texts.stream().allMatch(text -> text.indexOf("fire n1 T #1") < text.indexOf("fire n1 T #2")));
-    }
-
-    @Test
-    void postponedEventStaysBeforeTheFairEnd() {
-        Execution story = execution("boot n1 @n1", "fire n1 T #1 @n1", "fire n2 T #1 @n2", "settle 5s");
-        for (int i = 0; i < 100; i++) {
-            String text = lines(new PostponeEvents().mutate(story, Rng.ofExecution(1, i)));
-            assertTrue(text.endsWith("settle 5s"), text);
         }
     }
 
