@@ -1,29 +1,50 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.minimizer.Minimized.Ending;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
-/** The time limit, the number of replays and the smallest execution so far, shared by all workers. */
+/** The limits of time and steps, the number of replays and the smallest execution so far, shared by all workers. */
 final class Budget {
     /** The last quarter of the time is reserved for required work. */
     private static final int RESERVED_PART = 4;
+
+    /** Only the steps of a replay between these two count: cheap replays are unlimited, and costly ones get a few. */
+    private static final long FREE_STEPS = 20_000;
+    private static final long MAX_STEPS = 100_000;
 
     private final AtomicLong replays = new AtomicLong();
     private final LongSupplier clock;
     private final long endNanos;
     private final long lowNanos;
     private final AtomicReference<Execution> best = new AtomicReference<>();
+    private final AtomicLong stepsLeft;
     private volatile boolean stopRequested;
     private volatile boolean timeUp;
     private volatile boolean timeLow;
 
-    Budget(LongSupplier clock, long timeNanos) {
+    Budget(LongSupplier clock, long timeNanos, long steps) {
+        stepsLeft = new AtomicLong(steps);
         this.clock = clock;
         long start = clock.getAsLong();
         boolean limited = timeNanos <= Long.MAX_VALUE / 2;
         endNanos = limited ? start + timeNanos : Long.MAX_VALUE;
         lowNanos = limited ? endNanos - timeNanos / RESERVED_PART : Long.MAX_VALUE;
+    }
+
+    /** Returns the steps that count when a variant of an execution is replayed. */
+    static long cost(Execution execution) {
+        return Math.max(0, Math.min(execution.length(), MAX_STEPS) - FREE_STEPS);
+    }
+
+    /** Pays for a replay. Only required searches pay: they run one after the other, so the sum is deterministic. */
+    void pay(Execution varied) {
+        stepsLeft.addAndGet(-cost(varied));
+    }
+
+    boolean stepsUsedUp() {
+        return stepsLeft.get() <= 0;
     }
 
     void countReplay() {
@@ -51,13 +72,11 @@ final class Budget {
         stopRequested = true;
     }
 
-    boolean stopRequested() {
-        return stopRequested;
-    }
-
-    /** Returns true if any work was cut short because of the time limit. */
-    boolean timeLimitReached() {
-        return timeUp || timeLow;
+    Ending ending() {
+        if (stopRequested) {
+            return Ending.STOPPED;
+        }
+        return timeUp || timeLow ? Ending.TIME : stepsUsedUp() ? Ending.STEPS : Ending.DONE;
     }
 
     /** Returns true if the time is used up or minimizing was stopped. */

@@ -13,9 +13,11 @@ import java.util.List;
  * @param steps the causal relations of each event
  * @param fairEndEvents the events after faults stopped (the fair end), if a safety violation occurred in that phase;
  *     otherwise empty
+ * @param length the number of all steps that were run, including those that the schedule does not list
  */
 public record Execution(
-        List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> fairEndEvents) {
+        List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> fairEndEvents,
+        long length) {
     public Execution {
         nodes = List.copyOf(nodes);
         steps = List.copyOf(steps);
@@ -26,9 +28,9 @@ public record Execution(
         }
     }
 
-    /** Creates an execution without a fair end. */
+    /** Creates an execution that has no steps but the events of its schedule. */
     public Execution(List<String> nodes, Schedule schedule, Violation violation, List<Step> steps) {
-        this(nodes, schedule, violation, steps, List.of());
+        this(nodes, schedule, violation, steps, List.of(), steps.size());
     }
 
     /** Returns the events of the schedule. */

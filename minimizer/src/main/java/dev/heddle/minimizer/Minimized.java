@@ -27,6 +27,8 @@ public record Minimized(
         DONE,
         /** The time limit was reached. */
         TIME,
+        /** The execution is very long, and the limit of replayed steps was reached. */
+        STEPS,
         /** {@link Minimizer#stop} was called. */
         STOPPED
     }

@@ -31,6 +31,9 @@ public final class Minimizer {
     private static final int DESCENTS = 4;
     private static final int BRIEF_DESCENTS = 2;
     private static final int OTHER_EXECUTIONS = 4;
+    /** Converts the replays of the options to a {@link Budget}. A quick search gets 38 replays of the highest cost. */
+    private static final long STEPS_PER_REPLAY = 5_000;
+
     /** The random executions to try for each other execution. A long result raises this by {@link Size#effort}. */
     private static final int USUAL_ATTEMPTS = 64;
     private static final int MAX_EFFORT = 16;
@@ -64,7 +67,7 @@ public final class Minimizer {
         this.plans = plans;
         this.options = options;
         this.listener = listener;
-        budget = new Budget(clock, options.timeNanos());
+        budget = new Budget(clock, options.timeNanos(), options.replays() * STEPS_PER_REPLAY);
     }
 
     /**
@@ -82,26 +85,20 @@ public final class Minimizer {
         WorkerPool workers = new WorkerPool(experiments, options.jobs(), this::tick);
         try (workers) {
             List<Execution> shrunk = shrink(workers, plan, start);
-            result = tidy(workers, plan, options.brief() ? shrunk.get(0) : explore(workers, plan, shrunk, startNanos));
+            boolean brief = options.brief() || Budget.cost(start) > 0;
+            result = tidy(workers, plan, brief ? shrunk.get(0) : explore(workers, plan, shrunk, startNanos));
         }
         // Confirming starts the target twice, which takes seconds for a cluster.
-        if (ending() != Ending.TIME) {
+        if (budget.ending() != Ending.TIME) {
             confirm(result);
         }
         return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
-                oneMinimal, ending(), workers.otherViolations());
+                oneMinimal, budget.ending(), workers.otherViolations());
     }
 
     /** Ends minimizing soon, with the smallest execution so far. Any thread may call this. */
     public void stop() {
         budget.stop();
-    }
-
-    private Ending ending() {
-        if (budget.stopRequested()) {
-            return Ending.STOPPED;
-        }
-        return budget.timeLimitReached() ? Ending.TIME : Ending.DONE;
     }
 
     /** Replays a schedule twice, checks that the replays agree, and returns the execution. */
@@ -150,11 +147,12 @@ public final class Minimizer {
     /** Returns the results of several descents, the smallest first. */
     private List<Execution> shrink(WorkerPool workers, Plan plan, Execution start) {
         activity = "shrinking";
-        int descents = options.brief() ? BRIEF_DESCENTS : DESCENTS;
+        boolean costly = Budget.cost(start) > 0;
+        int descents = costly ? 1 : options.brief() ? BRIEF_DESCENTS : DESCENTS;
         List<Result> results = new ArrayList<>(workers.search(descents, (experiment, i) -> i == 0
                 ? Search.required(experiment, start, budget).descend(plan.shrinking(), null)
                 : optional(experiment, start).descend(plan.shrinking(), Rng.ofExecution(start.events().size(), i))));
-        if (options.afresh()) {
+        if (options.afresh() && !costly) {
             Execution smallest = results.stream().map(Result::execution).min(Size.ORDER).orElseThrow();
             results.addAll(shrinkOthers(workers, plan, start, smallest));
         }
@@ -210,7 +208,7 @@ public final class Minimizer {
 
     /** Shrinks an execution once, on the calling thread, with a limited number of replays. */
     public static Execution shrink(Experiment experiment, List<Pass> passes, Execution start, long maxReplays) {
-        Budget endless = new Budget(WallClock::nanos, Long.MAX_VALUE);
+        Budget endless = new Budget(WallClock::nanos, Long.MAX_VALUE, Long.MAX_VALUE);
         return Search.optional(experiment, start, endless, maxReplays).descend(passes, null).execution();
     }
 }

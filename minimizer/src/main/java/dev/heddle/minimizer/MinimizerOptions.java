@@ -4,7 +4,8 @@ package dev.heddle.minimizer;
  * The limits of a minimizer.
  *
  * @param jobs the number of workers; it does not change the result
- * @param replays exploration ends after about this many replays without a shorter execution
+ * @param replays exploration ends after about this many replays without a shorter execution; also scales the limit
+ *     of steps for very long executions
  * @param afresh true if the result may come from another execution with the same violation
  * @param brief true to run fewer descents and no exploration, for targets with long executions
  * @param timeNanos minimizing ends after this time, with the smallest execution so far

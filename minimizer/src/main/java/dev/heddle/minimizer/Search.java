@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -25,7 +24,8 @@ final class Search {
 
     private final Experiment experiment;
     private final Budget budget;
-    private final LongPredicate isOverAfter;
+    private final boolean required;
+    private long maxReplays = Long.MAX_VALUE;
     private final Map<Candidate, Execution> results = new HashMap<>();
     private final List<Stage> stages = new ArrayList<>();
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
@@ -37,18 +37,20 @@ final class Search {
 
     /** Returns a search that may use the whole budget. */
     static Search required(Experiment experiment, Execution start, Budget budget) {
-        return new Search(experiment, start, budget, replays -> budget.isOver());
+        return new Search(experiment, start, budget, true);
     }
 
     /** Returns a search that stops early, to leave time for required work. */
     static Search optional(Experiment experiment, Execution start, Budget budget, long maxReplays) {
-        return new Search(experiment, start, budget, replays -> replays >= maxReplays || budget.isLow());
+        Search search = new Search(experiment, start, budget, false);
+        search.maxReplays = maxReplays;
+        return search;
     }
 
-    private Search(Experiment experiment, Execution start, Budget budget, LongPredicate isOverAfter) {
+    private Search(Experiment experiment, Execution start, Budget budget, boolean required) {
         this.experiment = experiment;
         this.budget = budget;
-        this.isOverAfter = isOverAfter;
+        this.required = required;
         current = start;
     }
 
@@ -165,6 +167,9 @@ final class Search {
     private Execution wanted(Supplier<Execution> run) {
         replays++;
         budget.countReplay();
+        if (required) {
+            budget.pay(current);
+        }
         Execution execution;
         try {
             execution = run.get();
@@ -179,6 +184,6 @@ final class Search {
     }
 
     private boolean isOver() {
-        return isOverAfter.test(replays);
+        return required ? budget.stepsUsedUp() || budget.isOver() : replays >= maxReplays || budget.isLow();
     }
 }

@@ -57,7 +57,7 @@ class ExplorationTest {
     private Execution explore(Mutation mutation, Pass singles, Execution... starts) {
         Plan plan = new Plan(List.of(), List.of(), singles, mutation);
         try (WorkerPool workers = new WorkerPool(() -> fake, 1, () -> {})) {
-            Budget budget = new Budget(WallClock::nanos, Long.MAX_VALUE);
+            Budget budget = new Budget(WallClock::nanos, Long.MAX_VALUE, Long.MAX_VALUE);
             return new Exploration(workers, plan, budget, REPLAYS).run(List.of(starts));
         }
     }

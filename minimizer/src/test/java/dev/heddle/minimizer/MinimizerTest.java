@@ -222,7 +222,7 @@ class MinimizerTest {
                 return plain;
             }
             return new Execution(
-                    plain.nodes(), plain.schedule(), plain.violation(), plain.steps(), first(10).events());
+                    plain.nodes(), plain.schedule(), plain.violation(), plain.steps(), first(10).events(), 10);
         }
 
         @Override
@@ -241,6 +241,42 @@ class MinimizerTest {
         assertEquals(List.of(3, 7), Fake.numbers(result.execution().events()));
         assertEquals(Ending.DONE, result.ending());
         assertFalse(result.oneMinimal(), "the event 7 is not needed for the violation");
+    }
+
+    /** An experiment whose executions have many steps that their schedules do not list. */
+    private record Costly(Fake fake, long length) implements Experiment {
+        @Override
+        public Execution run(Candidate candidate) {
+            Execution plain = fake.run(candidate);
+            return plain == null ? null : new Execution(
+                    plain.nodes(), plain.schedule(), plain.violation(), plain.steps(), List.of(), length);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static Minimized costly(Function<List<Event>, Violation> predicate, long length, int jobs) {
+        return new Minimizer(() -> new Costly(new Fake(predicate), length), Passes.all(Set.of()),
+                new MinimizerOptions(jobs, MinimizerOptions.QUICK_REPLAYS, LONG).lookingAfresh(),
+                MinimizerListener.NONE).run(first(100));
+    }
+
+    @Test
+    void veryLongExecutionsGetFewReplays() {
+        Function<List<Event>, Violation> many = when(n -> n.stream().filter(i -> i % 10 == 0).count() == 10);
+        for (Minimized result : List.of(costly(many, 100_000, 1), costly(many, 5_000_000, 3))) {
+            assertEquals(Ending.STEPS, result.ending());
+            assertEquals(42, result.replays());
+            assertFalse(result.oneMinimal());
+        }
+        assertEquals(Ending.DONE, costly(many, 20_000, 1).ending());
+    }
+
+    @Test
+    void fewReplaysRemoveMostEvents() {
+        List<Event> left = costly(THREE_AND_SEVENTY, 100_000, 1).execution().events();
+        assertTrue(left.size() <= 6, left.toString());
     }
 
     private static UncontrolledException uncontrolled() {

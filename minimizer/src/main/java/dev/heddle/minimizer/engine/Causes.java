@@ -23,6 +23,10 @@ final class Causes implements StepListener {
         performed.clear();
     }
 
+    int size() {
+        return performed.size();
+    }
+
     @Override
     public void stepped(Action action, World world) {
         performed.add(new Performed(action, world.acted(), world.history().size()));

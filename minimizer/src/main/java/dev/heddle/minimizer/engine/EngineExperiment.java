@@ -15,6 +15,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
@@ -93,17 +94,15 @@ public final class EngineExperiment implements Experiment {
 
     private Execution execution(Coordinator coordinator, Header header, Outcome.Violated violated) {
         List<Event> events = coordinator.events();
-        if (header.timing().simulated()) {
-            List<Step> unrelated = Collections.nCopies(events.size(), Step.UNRELATED);
-            return new Execution(coordinator.world().options().nodes(), new Schedule(header, events),
-                    violated.violation(), unrelated);
-        }
+        World world = coordinator.world();
+        boolean timed = header.timing().simulated();
         return new Execution(
-                coordinator.world().options().nodes(),
+                world.options().nodes(),
                 new Schedule(header, events),
                 violated.violation(),
-                causes.steps(coordinator.world(), events),
-                violated.liveness() ? List.of() : causes.after(events.size()));
+                timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
+                timed || violated.liveness() ? List.of() : causes.after(events.size()),
+                causes.size());
     }
 
     /** Returns the coordinator for a number of nodes, or null if the target does not support it. */

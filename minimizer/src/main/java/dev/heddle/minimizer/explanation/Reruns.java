@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 /** Runs variants of a failing schedule. Its budget counts steps, so that a story does not depend on the machine. */
 final class Reruns {
     private static final long MAX_STEPS = 100_000;
+    /** The number of variants that are tried even if one of them has more steps than the budget. */
+    private static final int MIN_VARIANTS = 4;
+
     /** The cost of starting an execution, in steps. */
     private static final long START_STEPS = 1_500;
     /** A variant in simulated time runs this much longer, because its violation may only come later. */
@@ -28,6 +31,7 @@ final class Reruns {
     private final Header header;
     private final Violation violation;
     private long steps;
+    private int variants;
 
     Reruns(Replays replays, Header header, Violation violation) {
         this.replays = replays;
@@ -46,6 +50,7 @@ final class Reruns {
      */
     boolean pass(List<Event> events, String setting, long nanos) {
         steps += START_STEPS;
+        variants++;
         try {
             return !isExhausted() && replays.passes(withOvertime(events, 2 * nanos), new StepListener() {
                 @Override
@@ -66,10 +71,11 @@ final class Reruns {
 
     void renewBudget() {
         steps = 0;
+        variants = 0;
     }
 
     boolean isExhausted() {
-        return steps >= MAX_STEPS;
+        return steps >= MAX_STEPS && variants > MIN_VARIANTS;
     }
 
     private Schedule withOvertime(List<Event> events, long nanos) {

@@ -80,6 +80,18 @@ class TimedMinimizingTest {
     }
 
     @Test
+    void theLengthCountsAllStepsOfOneReplay() {
+        Candidate candidate = new Candidate(
+                schedule(NetworkKind.FIFO, List.of("at 1s command c1 -> n1 add 30", "at 8s end")), Matching.EQUAL);
+        try (EngineExperiment experiment = new EngineExperiment(n -> Relay.of(n, LIMIT), Set.of("limit"),
+                RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED))) {
+            long length = experiment.run(candidate).length();
+            assertTrue(length > 2, "only " + length);
+            assertEquals(length, experiment.run(candidate).length());
+        }
+    }
+
+    @Test
     void aFindOfAnOptionalInvariantIsMinimized() {
         Schedule smallest = minimized(schedule(NetworkKind.FIFO, List.of(
                 "at 1s command c1 -> n1 add 15", "at 4s crash n2", "at 8s end")), NetworkKind.FIFO, "half");

@@ -178,7 +178,7 @@ class PassesTest {
     void fairEndIsRemovedOrReplacedByAHeal() {
         Execution chosen = execution("boot n1 @n1", "settle 10s");
         Execution settled = new Execution(chosen.nodes(), chosen.schedule(), chosen.violation(), chosen.steps(),
-                List.of(Faults.VOCABULARY.parse("fire n1 T #1")));
+                List.of(Faults.VOCABULARY.parse("fire n1 T #1")), 3);
         assertEquals(
                 List.of("boot n1; fire n1 T #1", "boot n1; heal all; fire n1 T #1"),
                 all(new NoFairEnd(), settled, null).stream().map(PassesTest::lines).toList());

@@ -85,7 +85,8 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
             Minimized minimized = find.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + ": from "
                     + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
-                    + (minimized.ending() == Minimized.Ending.TIME ? " (time limit reached)" : "");
+                    + (minimized.ending() == Minimized.Ending.TIME ? " (time limit reached)" : "")
+                    + (minimized.ending() == Minimized.Ending.STEPS ? " (step limit reached)" : "");
         }
         boolean refused = find.minimized() != null && find.minimized().refusal() != null;
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");

@@ -74,6 +74,7 @@ public record MinimizeReport(MinimizedFind result) {
         return switch (result.minimized().ending()) {
             case DONE -> "done";
             case TIME -> "time";
+            case STEPS -> "steps";
             case STOPPED -> "interrupted";
         };
     }
@@ -112,6 +113,7 @@ public record MinimizeReport(MinimizedFind result) {
         String early = switch (minimized.ending()) {
             case DONE -> "";
             case TIME -> " (time limit reached)";
+            case STEPS -> " (step limit reached)";
             case STOPPED -> " (interrupted)";
         };
         return String.format(Locale.ROOT,
