@@ -68,19 +68,6 @@ public final class EventShape {
         return event instanceof Event.External;
     }
 
-    /** Returns a command with another text, or null if the event is not a command. */
-    public static Event withText(Event event, String text) {
-        if (event instanceof At at) {
-            return at.with(withText(at.event(), text));
-        }
-        return event instanceof Command e ? new Command(e.client(), e.node(), text) : null;
-    }
-
-    /** Returns the text of a command, or null if the event is not a command. */
-    public static String commandText(Event event) {
-        return At.plain(event) instanceof Command e ? e.text() : null;
-    }
-
     /** Returns the client of a command, or null if the event is not a command. */
     public static String client(Event event) {
         return At.plain(event) instanceof Command e ? e.client() : null;

@@ -58,9 +58,8 @@ class EventShapeTest {
     }
 
     @Test
-    void onlyCommandsHaveACommandsText() {
-        assertEquals("append w7", EventShape.commandText(event("command c1 -> n1 append w7")));
-        assertNull(EventShape.commandText(event("boot n1")));
+    void onlyCommandsHaveAClient() {
+        assertEquals("c1", EventShape.client(event("command c1 -> n1 append w7")));
         assertNull(EventShape.client(event("boot n1")));
     }
 }

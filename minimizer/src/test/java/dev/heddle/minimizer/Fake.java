@@ -1,11 +1,11 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -33,12 +33,12 @@ public final class Fake implements Experiment {
     }
 
     public static Event command(int number) {
-        return new dev.heddle.harness.fault.Command("c1", "n1", "x" + number);
+        return new Command("c1", "n1", "x" + number);
     }
 
     /** Returns the numbers of the commands among the events. */
     public static List<Integer> numbers(List<Event> events) {
-        return events.stream().map(EventShape::commandText).filter(Objects::nonNull)
+        return events.stream().filter(Command.class::isInstance).map(event -> ((Command) event).text())
                 .map(text -> Integer.valueOf(text.substring(1))).toList();
     }
 

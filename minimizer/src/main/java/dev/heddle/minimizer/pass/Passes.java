@@ -47,7 +47,7 @@ public final class Passes {
         }
         return new Plan(
                 shrinking,
-                List.of(singles, new LastFaults(), new CommandTexts(start), new NodeNames(), new RoundTimes()),
+                List.of(singles, new LastFaults(), new NodeNames(), new RoundTimes()),
                 singles,
                 new Retime());
     }
@@ -58,8 +58,8 @@ public final class Passes {
         Pass singles = new Singles();
         return new Plan(
                 List.of(new NoFairEnd(), new FewerNodes(), Chunks.postponed(LONG),
-                        Chunks.removed(), new CausalSubtrees(), new MilderFaults(), singles),
-                List.of(singles, new CommandTexts(start), new NodeNames(), new GroupByNode()),
+                        Chunks.removed(), new MilderFaults(), singles),
+                List.of(singles, new NodeNames(), new GroupByNode()),
                 singles,
                 (current, rng) -> (rng.chance(REASSIGNMENTS) ? reassignments : edits).mutate(current, rng));
     }

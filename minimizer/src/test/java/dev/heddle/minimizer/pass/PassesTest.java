@@ -117,12 +117,6 @@ class PassesTest {
     }
 
     @Test
-    void causalGroupsAreRemovedWithTheirEffects() {
-        assertTrue(texts(new CausalSubtrees()).contains(
-                "boot n1; boot n2; boot n3; fire n3 T #1; crash n3; recover n3"));
-    }
-
-    @Test
     void removesANodeWithItsEventsAndRenamesTheLastNode() {
         Candidate candidate = all(new FewerNodes(), STORY, null).get(6);
         assertEquals(2, candidate.schedule().header().nodes());
@@ -200,18 +194,5 @@ class PassesTest {
         for (int i = 0; i < 200; i++) {
             assertEquals(List.of(), detour.mutate(nothing, rng).schedule().events());
         }
-    }
-
-    @Test
-    void commandsGetSimplerTextsAsOftenAsTheFindHadThem() {
-        Execution found = execution("command c1 -> n1 set w10", "command c2 -> n1 set w2", "command c1 -> n2 set w2",
-                "command c1 -> n2 set w3");
-        Execution shorter =
-                execution("command c1 -> n1 set w10", "command c2 -> n1 set w2", "command c1 -> n2 set w3");
-        assertEquals(List.of(
-                "command c1 -> n1 set w2; command c2 -> n1 set w2; command c1 -> n2 set w3",
-                "command c1 -> n1 set w10; command c2 -> n1 set w2; command c1 -> n2 set w2"),
-                all(new CommandTexts(found), shorter, null).stream().map(PassesTest::lines).toList());
-        assertEquals(List.of(), all(new CommandTexts(shorter), shorter, null));
     }
 }
