@@ -94,7 +94,7 @@ class MinimizerTest {
         Function<List<Event>, Violation> both = events -> {
             List<Integer> n = Fake.numbers(events);
             if (!n.contains(3)) {
-                return n.contains(4) ? OTHER : null;
+                return n.contains(8) ? OTHER : null;
             }
             return n.contains(8) ? WANTED : null;
         };
