@@ -8,6 +8,7 @@ import dev.heddle.minimizer.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Moves events next to others of the same node, and commands to their deliveries, to make schedules readable. */
 final class GroupByNode extends SweepPass {
@@ -28,17 +29,26 @@ final class GroupByNode extends SweepPass {
         while (earlier >= 0 && !Objects.equals(steps.get(earlier).node(), node)) {
             earlier--;
         }
-        int later = index + 1;
-        while (later < steps.size() && !Objects.equals(steps.get(later).node(), node)) {
-            later++;
-        }
+        int later = nextOfNode(steps, index);
         if (earlier >= 0 && earlier < index - 1) {
             candidates.add(moved(current, index, earlier + 1));
+            if (later == index + 1 && nextOfNode(steps, later) < steps.size()) {
+                // Of two neighbors, both must leave to save a switch between nodes.
+                List<Event> parted = new ArrayList<>(candidates.get(0).schedule().events());
+                parted.add(nextOfNode(steps, later) - 1, parted.remove(later));
+                candidates.add(Candidate.of(current, parted, Matching.EQUAL));
+            }
         }
         if (later < steps.size() && later > index + 1) {
             candidates.add(moved(current, index, later - 1));
         }
         return candidates;
+    }
+
+    /** Returns the next event of the same node, or the number of events. */
+    private static int nextOfNode(List<Step> steps, int index) {
+        return IntStream.range(index + 1, steps.size()).filter(i -> steps.get(index).node().equals(steps.get(i).node()))
+                .findFirst().orElse(steps.size());
     }
 
     /** Returns the first event that the given event caused, or -1. */

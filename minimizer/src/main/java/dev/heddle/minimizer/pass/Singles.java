@@ -25,8 +25,8 @@ final class Singles extends SweepPass {
             // Removing the end has no effect: a schedule in simulated time is always written with an end.
             return List.of();
         }
-        List<Candidate> candidates =
-                new ArrayList<>(Removal.of(current, Removal.indices(index), Matching.SELECTIVE.toArray(Matching[]::new)));
+        Matching[] matchings = Matching.SELECTIVE.toArray(Matching[]::new);
+        List<Candidate> candidates = new ArrayList<>(Removal.of(current, Removal.indices(index), matchings));
         for (int later = index + 1; later < events.size(); later++) {
             if (events.get(later).ends(events.get(index))) {
                 candidates.addAll(Removal.of(current, Removal.indices(index, later), Matching.EQUAL));

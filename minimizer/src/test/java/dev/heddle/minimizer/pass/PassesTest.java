@@ -138,6 +138,14 @@ class PassesTest {
     }
 
     @Test
+    void twoEventsOfANodeMoveInOppositeDirections() {
+        Execution mixed = execution("boot n1 @n1", "boot n2 @n2", "fire n1 A #1 @n1", "fire n1 B #1 @n1",
+                "crash n2 @n2", "crash n1 @n1");
+        assertTrue(all(new GroupByNode(), mixed, null).stream().map(PassesTest::lines)
+                .anyMatch("boot n1; fire n1 A #1; boot n2; crash n2; fire n1 B #1; crash n1"::equals));
+    }
+
+    @Test
     void nodesAreNamedInTheOrderInWhichTheyAct() {
         assertEquals(
                 "boot n1; boot n2; boot n3; fire n1 T #1; crash n1; fire n2 T #1; deliver n2 -> n1 A #1;"
