@@ -80,8 +80,8 @@ final class Exploration {
     private List<Execution> walk(int round, List<Execution> starts) {
         long limit = replaysOfWalk();
         List<Search.Result> ends = workers.search(WALKS, (experiment, i) -> {
-            Search search = Search.optional(experiment, starts.get(i % starts.size()), budget, limit);
-            return search.walk(plan, Rng.ofExecution(round, i), limit, seen.get(i));
+            Search search = Search.optional(experiment, starts.get(i % starts.size()), budget).within(limit);
+            return search.walk(plan, Rng.ofExecution(round, i), seen.get(i));
         });
         return ends.stream().map(Search.Result::execution).toList();
     }

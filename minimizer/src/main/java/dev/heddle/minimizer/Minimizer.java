@@ -109,11 +109,9 @@ public final class Minimizer {
         if (first == null && second == null) {
             throw UnreliableException.absent("the schedule shows no violation when it is replayed leniently");
         } else if (first == null || second == null) {
-            throw new UnreliableException("the schedule shows its violation only sometimes: the target is not"
-                    + " deterministic under control ('audit' finds out why)");
+            throw new UnreliableException("the schedule shows its violation only sometimes");
         } else if (!first.schedule().equals(second.schedule()) || !first.violation().sameShape(second.violation())) {
-            throw new UnreliableException("the schedule runs differently in two replays: the target is not"
-                    + " deterministic under control ('audit' finds out why)");
+            throw new UnreliableException("the schedule runs differently in two replays");
         }
         String recorded = schedule.header().violation();
         if (!recorded.isEmpty() && !first.violation().sameShape(recorded)) {
@@ -138,8 +136,7 @@ public final class Minimizer {
     private void confirm(Execution result) {
         for (Execution again : replayTwice(result.schedule())) {
             if (again == null || !again.schedule().equals(result.schedule())) {
-                throw new UnreliableException("a shorter schedule showed the violation once and not again: the target"
-                        + " is not deterministic under control ('audit' finds out why)");
+                throw new UnreliableException("a shorter schedule showed the violation once and not again");
             }
         }
     }
@@ -151,7 +148,8 @@ public final class Minimizer {
         int descents = costly ? 1 : options.brief() ? BRIEF_DESCENTS : DESCENTS;
         List<Result> results = new ArrayList<>(workers.search(descents, (experiment, i) -> i == 0
                 ? Search.required(experiment, start, budget).descend(plan.shrinking(), null)
-                : optional(experiment, start).descend(plan.shrinking(), Rng.ofExecution(start.events().size(), i))));
+                : Search.optional(experiment, start, budget)
+                        .descend(plan.shrinking(), Rng.ofExecution(start.events().size(), i))));
         if (options.afresh() && !costly) {
             Execution smallest = results.stream().map(Result::execution).min(Size.ORDER).orElseThrow();
             results.addAll(shrinkOthers(workers, plan, start, smallest));
@@ -173,7 +171,7 @@ public final class Minimizer {
         int fewer = Math.max(MIN_CLUSTER, Math.min(smallest.nodes().size(), same.nodes() - 1));
         List<Header> headers = fewer < same.nodes() ? List.of(same.withNodes(fewer), same) : List.of(same);
         long attempts = (long) (USUAL_ATTEMPTS * Size.effort(smallest, 1, MAX_EFFORT));
-        return workers.search(OTHER_EXECUTIONS, (experiment, i) -> optional(experiment, start)
+        return workers.search(OTHER_EXECUTIONS, (experiment, i) -> Search.optional(experiment, start, budget)
                 .descendFromOther(plan.shrinking(), headers, i * attempts, attempts));
     }
 
@@ -198,10 +196,6 @@ public final class Minimizer {
         }).get(0).execution();
     }
 
-    private Search optional(Experiment experiment, Execution start) {
-        return Search.optional(experiment, start, budget, Long.MAX_VALUE);
-    }
-
     private void tick() {
         listener.progress(activity, budget.best(), budget.replays());
     }
@@ -209,6 +203,6 @@ public final class Minimizer {
     /** Shrinks an execution once, on the calling thread, with a limited number of replays. */
     public static Execution shrink(Experiment experiment, List<Pass> passes, Execution start, long maxReplays) {
         Budget endless = new Budget(WallClock::nanos, Long.MAX_VALUE, Long.MAX_VALUE);
-        return Search.optional(experiment, start, endless, maxReplays).descend(passes, null).execution();
+        return Search.optional(experiment, start, endless).within(maxReplays).descend(passes, null).execution();
     }
 }

@@ -41,10 +41,14 @@ final class Search {
     }
 
     /** Returns a search that stops early, to leave time for required work. */
-    static Search optional(Experiment experiment, Execution start, Budget budget, long maxReplays) {
-        Search search = new Search(experiment, start, budget, false);
-        search.maxReplays = maxReplays;
-        return search;
+    static Search optional(Experiment experiment, Execution start, Budget budget) {
+        return new Search(experiment, start, budget, false);
+    }
+
+    /** Limits the replays of an optional search. */
+    Search within(long limit) {
+        maxReplays = limit;
+        return this;
     }
 
     private Search(Experiment experiment, Execution start, Budget budget, boolean required) {
@@ -117,12 +121,12 @@ final class Search {
     /**
      * Changes and shrinks the execution repeatedly, and continues from every result that is not longer.
      *
-     * @param maxChanges a second limit, because candidates that were tried before cost no replay
      * @param seen the executions that need not be shrunk again
      */
-    Result walk(Plan plan, Rng rng, long maxChanges, SeenExecutions seen) {
+    Result walk(Plan plan, Rng rng, SeenExecutions seen) {
         seen.add(current);
-        for (long changes = 0; changes < maxChanges && !isOver(); changes++) {
+        // Candidates that were tried before cost no replay, so the number of changes needs a limit as well.
+        for (long changes = 0; changes < maxReplays && !isOver(); changes++) {
             Execution before = current;
             Execution changed = run(plan.mutation().mutate(current, rng));
             if (changed != null && Size.total(changed) <= Size.total(before) + MAX_GROWTH) {

@@ -2,6 +2,7 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.schedule.Event;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,18 +64,9 @@ public final class Size {
         long sum = 0;
         for (Event event : execution.events()) {
             String client = EventShape.client(event);
-            sum += client == null ? 0 : number(client);
+            sum += client == null ? 0 : new BigInteger("0" + client.replaceAll("\\D", "")).longValue();
         }
         return sum;
-    }
-
-    private static long number(String name) {
-        long number = 0;
-        for (int i = 0; i < name.length(); i++) {
-            int digit = Character.digit(name.charAt(i), 10);
-            number = digit < 0 ? number : number * 10 + digit;
-        }
-        return number;
     }
 
     private static int lateBoots(Execution execution) {

@@ -85,11 +85,17 @@ public final class EngineExperiment implements Experiment {
     /** Returns null if there is no violation, or no target with the header's number of nodes. */
     private Execution run(Header header, Function<Coordinator, Strategy> strategy) {
         Coordinator coordinator = coordinator(header.nodes());
-        Outcome outcome = coordinator == null ? null : outcome(coordinator, header.seed(), strategy.apply(coordinator));
-        if (outcome instanceof Outcome.Rejected rejected) {
-            throw new UncontrolledException(rejected.uncontrolled());
+        Strategy chosen = coordinator == null ? null : strategy.apply(coordinator);
+        causes.clear();
+        try {
+            Outcome outcome = chosen == null ? null : coordinator.run(header.seed(), chosen, causes);
+            if (outcome instanceof Outcome.Rejected rejected) {
+                throw new UncontrolledException(rejected.uncontrolled());
+            }
+            return outcome instanceof Outcome.Violated violated ? execution(coordinator, header, violated) : null;
+        } catch (HookError unfit) {
+            return null;
         }
-        return outcome instanceof Outcome.Violated violated ? execution(coordinator, header, violated) : null;
     }
 
     private Execution execution(Coordinator coordinator, Header header, Outcome.Violated violated) {
@@ -114,15 +120,6 @@ public final class EngineExperiment implements Experiment {
         Coordinator coordinator = coordinators.get(nodes);
         heartbeat.of(coordinator);
         return coordinator;
-    }
-
-    private Outcome outcome(Coordinator coordinator, long seed, Strategy strategy) {
-        causes.clear();
-        try {
-            return coordinator.run(seed, strategy, causes);
-        } catch (HookError thrown) {
-            return new Outcome.Faulty(thrown);
-        }
     }
 
     /** Returns the reason why the current candidate hangs, or null. Any thread may call this. */

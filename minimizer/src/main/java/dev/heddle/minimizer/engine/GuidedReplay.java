@@ -13,8 +13,8 @@ import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Matching;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Replays a candidate leniently. Another message of the same kind may replace one that does not exist. */
 final class GuidedReplay implements Strategy {
@@ -64,7 +64,10 @@ final class GuidedReplay implements Strategy {
             return null;
         }
         if (matching == Matching.IN_TURN) {
-            int index = find(channel, envelope.text());
+            // Prefer the first message with the same text to the first of its kind.
+            List<Integer> all = sameKind(channel, channel.size(), envelope);
+            int index = all.stream().filter(i -> channel.get(i).text().equals(envelope.text())).findFirst()
+                    .orElse(all.isEmpty() ? -1 : all.get(0));
             if (index >= channel.choices()) {
                 // Deliver the head of the channel, then retry this event.
                 next--;
@@ -72,12 +75,20 @@ final class GuidedReplay implements Strategy {
             }
             return index < 0 ? null : apply(event, channel.get(index), world);
         }
-        List<Message> sameKind = sameKind(channel, EventShape.kind(envelope.text()));
+        List<Integer> sameKind = sameKind(channel, channel.choices(), envelope);
         replacements = Math.max(replacements, sameKind.size());
         if (sameKind.isEmpty() || matching == Matching.EQUAL) {
             return null;
         }
-        return apply(event, sameKind.get(matching == Matching.FIRST_OF_KIND ? 0 : sameKind.size() - 1), world);
+        int index = sameKind.get(matching == Matching.FIRST_OF_KIND ? 0 : sameKind.size() - 1);
+        return apply(event, channel.get(index), world);
+    }
+
+    /** Returns the positions of the messages of an envelope's kind, among the first of a channel. */
+    private static List<Integer> sameKind(Channel channel, int first, Event.Envelope envelope) {
+        String kind = EventShape.kind(envelope.text());
+        return IntStream.range(0, first).filter(i -> EventShape.kind(channel.get(i).text()).equals(kind)).boxed()
+                .toList();
     }
 
     /** Returns a message of the same kind between the same actors that is next in its mailbox, or null. */
@@ -96,29 +107,5 @@ final class GuidedReplay implements Strategy {
         return event instanceof Deliver
                 ? message
                 : Match.EARLIEST.find(event.withMessage(message.envelope()), world);
-    }
-
-    /** Returns the index of the first message with this text, else of the first of its kind, or -1. */
-    private static int find(Channel channel, String text) {
-        int sameKind = -1;
-        for (int i = 0; i < channel.size(); i++) {
-            String other = channel.get(i).text();
-            if (other.equals(text)) {
-                return i;
-            } else if (sameKind < 0 && EventShape.kind(other).equals(EventShape.kind(text))) {
-                sameKind = i;
-            }
-        }
-        return sameKind;
-    }
-
-    private static List<Message> sameKind(Channel channel, String kind) {
-        List<Message> messages = new ArrayList<>();
-        for (int i = 0; i < channel.choices(); i++) {
-            if (EventShape.kind(channel.get(i).text()).equals(kind)) {
-                messages.add(channel.get(i));
-            }
-        }
-        return messages;
     }
 }

@@ -8,6 +8,7 @@ import dev.heddle.minimizer.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Moves events next to others of the same node, and commands to their deliveries, to make schedules readable. */
@@ -22,8 +23,8 @@ final class GroupByNode extends SweepPass {
         List<Step> steps = current.steps();
         String node = steps.get(index).node();
         if (node == null) {
-            int effect = effect(steps, index);
-            return effect > index + 1 ? List.of(moved(current, index, effect - 1)) : candidates;
+            int effect = next(steps, index, step -> step.cause() == index);
+            return effect > index + 1 && effect < steps.size() ? List.of(moved(current, index, effect - 1)) : List.of();
         }
         int earlier = index - 1;
         while (earlier >= 0 && !Objects.equals(steps.get(earlier).node(), node)) {
@@ -47,18 +48,12 @@ final class GroupByNode extends SweepPass {
 
     /** Returns the next event of the same node, or the number of events. */
     private static int nextOfNode(List<Step> steps, int index) {
-        return IntStream.range(index + 1, steps.size()).filter(i -> steps.get(index).node().equals(steps.get(i).node()))
-                .findFirst().orElse(steps.size());
+        return next(steps, index, step -> steps.get(index).node().equals(step.node()));
     }
 
-    /** Returns the first event that the given event caused, or -1. */
-    private static int effect(List<Step> steps, int index) {
-        for (int i = index + 1; i < steps.size(); i++) {
-            if (steps.get(i).cause() == index) {
-                return i;
-            }
-        }
-        return -1;
+    private static int next(List<Step> steps, int index, Predicate<Step> wanted) {
+        return IntStream.range(index + 1, steps.size()).filter(i -> wanted.test(steps.get(i))).findFirst()
+                .orElse(steps.size());
     }
 
     private static Candidate moved(Execution current, int from, int to) {

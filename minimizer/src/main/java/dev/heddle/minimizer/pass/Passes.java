@@ -6,7 +6,6 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Mutation;
 import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Plan;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,7 +24,7 @@ public final class Passes {
      * @param faults the kinds that may be inserted if that makes an execution shorter
      */
     public static Function<Execution, Plan> all(Set<Move> faults) {
-        return start -> start.schedule().header().timing().simulated() ? timed(start) : untimed(faults, start);
+        return start -> start.schedule().header().timing().simulated() ? timed() : untimed(faults, start);
     }
 
     /**
@@ -38,15 +37,10 @@ public final class Passes {
     }
 
     /** Returns the passes for interventions in simulated time. */
-    private static Plan timed(Execution start) {
+    private static Plan timed() {
         Pass singles = new Singles();
-        List<Pass> shrinking = new ArrayList<>(
-                List.of(Chunks.removed(), new FewerNodes(), new MilderFaults(), singles));
-        if (WholeRounds.starts(start.events()).size() > 1) {
-            shrinking.add(0, new WholeRounds());
-        }
         return new Plan(
-                shrinking,
+                List.of(new WholeRounds(), Chunks.removed(), new FewerNodes(), new MilderFaults(), singles),
                 List.of(singles, new LastFaults(), new NodeNames(), new RoundTimes()),
                 singles,
                 new Retime());
