@@ -56,7 +56,7 @@ final class LoadedCode implements CodeUnderTest {
         }
     }
 
-    /** Adds the code of a program with its own class path. Of two versions of a file, the first is shown. */
+    /** Adds the code of a program with its own class path. Of two versions of a file, the first counts. */
     void include(LoadedCode program) {
         programs.add(program);
     }

@@ -36,8 +36,8 @@ public final class MavenArtifacts {
 
     private static List<Path> lookUp(List<String> artifacts) {
         String pom = pom(artifacts);
-        // The dependencies of a snapshot may change.
-        Path kept = pom.contains("-SNAPSHOT")
+        // These versions do not always stand for the same jars.
+        Path kept = pom.matches(".*(-SNAPSHOT|>LATEST|>RELEASE)<.*")
                 ? null
                 : CacheFolder.classPath(CacheFolder.ofUser(), new Checksum().add(pom).toString());
         List<Path> jars = kept == null ? List.of() : read(kept);
@@ -99,8 +99,8 @@ public final class MavenArtifacts {
     private static void run(String... command) throws IOException {
         Process maven = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (BufferedReader output = maven.inputReader()) {
-            String errors = output.lines().filter(line -> line.contains("[ERROR] "))
-                    .map(line -> line.replaceFirst(".*\\[ERROR] ", "").strip()).collect(Collectors.joining(" "));
+            String errors = output.lines().map(line -> line.replaceAll("\\e\\[\\d*m|\\[ERROR]", "").strip())
+                    .collect(Collectors.joining(" "));
             if (maven.onExit().join().exitValue() != 0) {
                 throw new IOException(errors.replaceFirst(".*?program:jar:1:? ", "").replaceFirst(" *-> \\[Help.*", ""));
             }

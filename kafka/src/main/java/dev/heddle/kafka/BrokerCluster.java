@@ -43,7 +43,7 @@ public final class BrokerCluster implements KafkaBrokers {
     @Override
     public void run(int broker) throws Exception {
         SimulatedProcess process = SimulatedProcess.current();
-        var words = new ProtocolWords(this::nameOf, this::records, process.node().name());
+        var words = new ProtocolWords(this::nameOf, this::acknowledged, process.node().name());
         process.jvm().tcp().tap(process.node(), () -> new Conversation(process.jvm(), acknowledgements, words));
         processes[broker] = new BrokerProcess(layout, broker);
         if (!hasTopics && running().count() == processes.length) {
@@ -110,8 +110,8 @@ public final class BrokerCluster implements KafkaBrokers {
     }
 
     @Override
-    public List<KafkaRecord> records(String topic) {
-        return partitions(topic).stream().flatMap(partition -> partition.records().stream()).toList();
+    public List<KafkaRecord> records(String topic, boolean withOpen) {
+        return partitions(topic).stream().flatMap(partition -> partition.records(withOpen).stream()).toList();
     }
 
     @Override
@@ -123,7 +123,7 @@ public final class BrokerCluster implements KafkaBrokers {
     @Override
     public Map<Integer, Long> committedOffsets(String group, String topic) {
         Map<Integer, Long> offsets = new TreeMap<>();
-        for (KafkaRecord record : records(Topic.GROUP_METADATA_TOPIC_NAME)) {
+        for (KafkaRecord record : records(Topic.GROUP_METADATA_TOPIC_NAME, false)) {
             var key = new ByteBufferAccessor(ByteBuffer.wrap(KafkaRecord.bytes(record.key())));
             if (key.readShort() <= OFFSET_KEY_VERSION && key.readString(key.readShort()).equals(group)
                     && key.readString(key.readShort()).equals(topic)) {

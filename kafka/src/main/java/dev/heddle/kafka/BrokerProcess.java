@@ -35,15 +35,18 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.metadata.MetadataCache;
 import org.apache.kafka.metadata.storage.Formatter;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 import scala.Option;
 
 /** One process of a broker, which is also a controller. */
 final class BrokerProcess {
     private static final String FOLDER = "/var/lib/kafka";
     private static final String CLUSTER_ID = "HeddleKafkaClusterId0A";
-    private static final int CONTROLLER_PORT = 19_093;
+    /** A port that no application gives its brokers. */
+    private static final int CONTROLLER_PORT = 793;
     private static final int MAX_REPLICAS = 3;
 
     /** The settings that make a broker cheap to start and to run. They do not change what it promises to clients. */
@@ -121,6 +124,9 @@ final class BrokerProcess {
                 transaction.state.log.min.isr=%<s
                 """.formatted(index + 1, FOLDER, voters, all.get(index).getPort(), name(), CONTROLLER_PORT, address,
                 replicas, replicas / 2 + 1)));
+        // Otherwise a controller without a leader asks itself for one, in a loop that takes almost no virtual time.
+        settings.put("controller.quorum.bootstrap.servers", all.stream().filter(other -> other != all.get(index))
+                .map(other -> other.getHostString() + ":" + CONTROLLER_PORT).collect(Collectors.joining(",")));
         settings.putAll(layout.overrides());
         return settings;
     }
@@ -169,11 +175,22 @@ final class BrokerProcess {
         return broker.metadataCache();
     }
 
-    /** Returns a partition if this broker believes that it is the leader, and otherwise null. Takes no lock. */
-    Partition led(TopicPartition name) {
-        Option<Partition> partition = broker.replicaManager().onlinePartition(name);
-        return partition.isDefined() && partition.get().isLeader() && partition.get().log().isDefined()
-                ? partition.get()
-                : null;
+    int leaderEpoch(TopicPartition name) {
+        return metadata().getLeaderAndIsr(name.topic(), name.partition()).map(LeaderAndIsr::leaderEpoch).orElse(0);
+    }
+
+    /**
+     * Returns the log of a partition if this broker leads it in an epoch, and otherwise null. A new leader counts only
+     * once its high watermark has caught up. Takes no lock.
+     */
+    UnifiedLog logIfLeader(TopicPartition name, int epoch) {
+        Option<Partition> online = broker.replicaManager().onlinePartition(name);
+        if (online.isEmpty() || online.get().log().isEmpty()) {
+            return null;
+        }
+        Partition partition = online.get();
+        UnifiedLog log = partition.log().get();
+        return partition.isLeader() && partition.getLeaderEpoch() == epoch
+                && partition.leaderEpochStartOffsetOpt().exists(start -> log.highWatermark() >= (Long) start) ? log : null;
     }
 }

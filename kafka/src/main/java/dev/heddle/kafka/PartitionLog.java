@@ -1,5 +1,6 @@
 package dev.heddle.kafka;
 
+import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.jvm.SimulatedJvm;
 import java.nio.ByteBuffer;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kafka.cluster.Partition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.ControlRecordType;
 import org.apache.kafka.common.record.MemoryRecords;
@@ -22,35 +22,31 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 /** The committed records of a partition. They are read from the leader's files, so that no broker notices. */
 final class PartitionLog {
     private final TopicPartition name;
-    private List<KafkaRecord> records = List.of();
     private BrokerProcess leader;
-    private int epoch = -1;
     /** The log that was last read, and the offset up to which it was read. */
     private UnifiedLog log;
     private long endOffset;
+    private List<KafkaRecord> committed = List.of();
+    private List<KafkaRecord> notAborted = List.of();
 
     PartitionLog(TopicPartition name) {
         this.name = name;
     }
 
-    /** Finds the latest leader, and reads its log if that has changed. */
+    /** Finds the leader, and reads its log if that has changed. The result does not depend on earlier calls. */
     void update(List<BrokerProcess> running) {
+        int epoch = 0;
+        for (BrokerProcess broker : running) {
+            epoch = Math.max(epoch, broker.leaderEpoch(name));
+        }
         leader = null;
         for (BrokerProcess broker : running) {
-            Partition led = broker.led(name);
-            if (led != null && led.getLeaderEpoch() >= epoch) {
-                leader = broker;
-                epoch = led.getLeaderEpoch();
-            }
-        }
-        if (leader != null) {
-            UnifiedLog current = leader.led(name).log().get();
-            // A new leader's high watermark lags for a moment, although it has the records.
-            long end = Math.max(current.highWatermark(), Math.min(endOffset, current.logEndOffset()));
-            if (current != log || end != endOffset) {
-                log = current;
-                endOffset = end;
-                records = committed(readBatches());
+            UnifiedLog led = broker.logIfLeader(name, epoch);
+            leader = led == null ? leader : broker;
+            if (led != null && (led != log || led.highWatermark() != endOffset)) {
+                log = led;
+                endOffset = led.highWatermark();
+                sort(readBatches());
             }
         }
     }
@@ -72,9 +68,9 @@ final class PartitionLog {
         }
     }
 
-    /** Returns the records of some batches, without those of open and aborted transactions. */
-    private List<KafkaRecord> committed(List<RecordBatch> batches) {
-        List<KafkaRecord> committed = new ArrayList<>();
+    /** Sorts the records of some batches by the outcome of their transactions. */
+    private void sort(List<RecordBatch> batches) {
+        committed = new ArrayList<>();
         Map<Long, List<KafkaRecord>> byProducer = new HashMap<>();
         for (RecordBatch batch : batches) {
             List<KafkaRecord> open = byProducer.computeIfAbsent(batch.producerId(), any -> new ArrayList<>());
@@ -88,7 +84,8 @@ final class PartitionLog {
             }
         }
         committed.sort(Comparator.comparingLong(KafkaRecord::offset));
-        return committed;
+        notAborted = Stream.concat(committed.stream(), byProducer.values().stream().flatMap(List::stream))
+                .sorted(Comparator.comparingLong(KafkaRecord::offset)).toList();
     }
 
     /** Returns the records of a batch that is stored from an offset on. */
@@ -105,7 +102,11 @@ final class PartitionLog {
         return leader == null ? "none" : leader.name();
     }
 
-    List<KafkaRecord> records() {
-        return records;
+    /** @param withOpen true to include the records of open transactions */
+    List<KafkaRecord> records(boolean withOpen) {
+        if (leader == null) {
+            throw new ReadStates.NodeDownException(List.of(), name + " has no leader");
+        }
+        return withOpen ? notAborted : committed;
     }
 }

@@ -4,6 +4,7 @@ import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.harness.schedule.Excerpt;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,12 +80,12 @@ final class ProtocolWords {
         return request instanceof LeaveGroupRequestData leave ? "leaves the group " + leave.groupId() : "";
     }
 
-    /** Returns the words for an offset, or none if no record is before it. */
+    /** Returns the words for an offset, with the record before it. The first offset is not worth a word. */
     private Stream<String> offset(TopicPartition place, long offset) {
-        return topics.apply(place.topic()).stream()
+        String after = topics.apply(place.topic()).stream()
                 .filter(record -> record.partition() == place.partition() && record.offset() < offset)
-                .reduce((earlier, later) -> later).stream()
-                .map(last -> "offset " + offset + " of " + place + " (after " + quoted(last) + ")");
+                .max(Comparator.comparingLong(KafkaRecord::offset)).map(last -> " (after " + quoted(last) + ")").orElse("");
+        return offset == 0 ? Stream.empty() : Stream.of("offset " + offset + " of " + place + after);
     }
 
     String acknowledgement(List<KafkaRecord> records) {

@@ -14,6 +14,7 @@ import dev.heddle.system.process.NodeVersions;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,10 +83,13 @@ final class Installations {
     private static Method mainMethod(TargetClassPath classes, String name) {
         try {
             Method main = classes.load(name).getMethod("main", String[].class);
+            if (!Modifier.isStatic(main.getModifiers())) {
+                throw new NoSuchMethodException(main.toString());
+            }
             main.setAccessible(true);
             return main;
         } catch (NoSuchMethodException e) {
-            throw new LoadingException(name + " has no public method main(String[]); name another class", e);
+            throw new LoadingException(name + " has no public static method main(String[]); name another class", e);
         } catch (NoClassDefFoundError e) {
             throw new LoadingException(classes.missing(name, e), e);
         }

@@ -6,7 +6,6 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.jvm.LockedStateException;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -61,7 +60,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
             return holds ? null : states.violation(id);
         } catch (ReadStates.NodeDownException down) {
             tested = true;
-            return Violation.of(id, List.of(down.node()), "the actor of " + down.node() + " has stopped");
+            return down.violation(id);
         }
     }
 

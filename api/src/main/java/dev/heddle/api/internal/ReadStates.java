@@ -71,19 +71,24 @@ public final class ReadStates implements States {
         }
     }
 
-    /** Stops the evaluation of a property that reads a node without a running actor. */
-    static final class NodeDownException extends RuntimeException {
+    /** Stops the evaluation of a property that reads a node without a running actor, or a server that is down. */
+    public static final class NodeDownException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private final String node;
+        private final transient List<String> nodes;
 
         NodeDownException(String node) {
-            super(node + " is down", null, false, false);
-            this.node = node;
+            this(List.of(node), "the actor of " + node + " has stopped");
         }
 
-        String node() {
-            return node;
+        /** @param detail the text of the violation if the state is still unavailable after the fair end */
+        public NodeDownException(List<String> nodes, String detail) {
+            super(detail, null, false, false);
+            this.nodes = nodes;
+        }
+
+        Violation violation(String id) {
+            return Violation.of(id, nodes, getMessage());
         }
     }
 

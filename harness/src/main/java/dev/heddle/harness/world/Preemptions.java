@@ -144,7 +144,9 @@ public final class Preemptions {
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */
     public boolean reach(Endpoint owner, String place, Sharing sharing, BooleanSupplier canStop) {
-        if (world.deviations().preempts(owner, place, sharing != Sharing.NONE, canStop)) {
+        if (owner.node().isServer()) {
+            return false;
+        } else if (world.deviations().preempts(owner, place, sharing != Sharing.NONE, canStop)) {
             return true;
         } else if (isPlanned(owner, place)) {
             return canStop.getAsBoolean();

@@ -21,7 +21,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -69,7 +68,8 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
-     * Returns a cluster with a broker for each address. Its nodes are {@code kafka}, or {@code kafka1} and so on.
+     * Returns a cluster with a broker for each address. The nodes are named after their hosts if these are
+     * simple and distinct names, and otherwise {@code kafka}, or {@code kafka1} and so on.
      *
      * @param bootstrapServers the application's setting, such as {@code localhost:9092} or {@code a:9092,b:9092,c:9092}
      * @throws IllegalArgumentException if an address is not a host name with a port
@@ -171,6 +171,10 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     private InetSocketAddress advertised(int index) {
+        if (configured.stream().map(InetSocketAddress::getHostString)
+                .filter(host -> !host.contains(".") && !host.equals("localhost")).distinct().count() == count) {
+            return configured.get(index);
+        }
         return InetSocketAddress.createUnresolved(
                 count == 1 ? "kafka" : "kafka" + (index + 1), configured.get(index % configured.size()).getPort());
     }
@@ -189,7 +193,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
         }
     }
 
-    private KafkaBrokers running() {
+    KafkaBrokers running() {
         if (brokers == null) {
             throw HookError.wrong("Kafka", "is read outside of a property, or is not a part of the scenario; add it"
                     + " with Scenario.uses");
@@ -207,10 +211,10 @@ public final class Kafka implements Service<Map<String, List<String>>> {
 
     /**
      * Returns the records of a topic, ordered by partition and offset. A record counts once it is replicated and its
-     * transaction is committed. While a partition has no leader, it keeps the records that were last read.
+     * transaction is committed. While a partition has no leader, the calling property is not checked.
      */
     public List<KafkaRecord> records(String topic) {
-        return running().records(topic);
+        return running().records(topic, false);
     }
 
     /** Returns the values of the {@link #records} of a topic. */
@@ -266,9 +270,6 @@ public final class Kafka implements Service<Map<String, List<String>>> {
             List<String> leaders = running().leaders(topic);
             for (int partition = 0; partition < leaders.size(); partition++) {
                 ((ReadStates) states).read("the leader of " + topic + "-" + partition, leaders.get(partition));
-            }
-            if (leaders.contains("none")) {
-                return Optional.of(topic + "-" + leaders.indexOf("none") + " has no leader");
             }
             Set<KafkaRecord> stored = new HashSet<>(records(topic));
             return acknowledged(topic).stream().filter(record -> !stored.contains(record)).findFirst()

@@ -35,8 +35,8 @@ public interface KafkaBrokers {
     /** Returns the name of the leader of each partition of a topic, or {@code none}. */
     List<String> leaders(String topic);
 
-    /** Implements {@link Kafka#records}. */
-    List<KafkaRecord> records(String topic);
+    /** Implements {@link Kafka#records}, which leaves out the records of open transactions. */
+    List<KafkaRecord> records(String topic, boolean withOpen);
 
     /** Implements {@link Kafka#acknowledged}. */
     List<KafkaRecord> acknowledged(String topic);

@@ -7,10 +7,10 @@ import java.util.HexFormat;
 
 /**
  * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are no printable text appear as
- * {@code 0x} and their hexadecimal digits.
+ * {@code <binary>} and their hexadecimal digits.
  */
 public record KafkaRecord(String topic, int partition, long offset, String key, String value) {
-    private static final String BINARY = "0x";
+    private static final String BINARY = "<binary>";
 
     /** Returns the text of a key or value, or null for null. */
     public static String text(byte[] bytes) {

@@ -2,6 +2,8 @@ package dev.heddle.api.kafka;
 
 import dev.heddle.api.Property;
 import dev.heddle.api.States;
+import dev.heddle.api.internal.ReadStates;
+import dev.heddle.harness.failure.HookError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,11 +45,31 @@ public final class Processing {
      */
     public Property atLeastOnce(Duration within) {
         return RecordCheck.eventually(topic + "-all-processed", within, states -> !kafka.acknowledged(topic).isEmpty(),
-                states -> {
-                    Set<?> done = new HashSet<>(processed.apply(states));
-                    return kafka.acknowledged(topic).stream().filter(record -> !done.contains(identity.apply(record)))
-                            .findFirst().map(record -> record + " was acknowledged, but never processed");
-                });
+                this::unprocessed);
+    }
+
+    private Optional<String> unprocessed(States states) {
+        Set<?> done = new HashSet<>(processed.apply(states));
+        Set<Object> seen = new HashSet<>();
+        for (KafkaRecord record : kafka.acknowledged(topic)) {
+            Object id = identity.apply(record);
+            if (!done.contains(id)) {
+                requireComparable(id, done);
+                return Optional.of(record + " was acknowledged, but never processed");
+            } else if (!seen.add(id)) {
+                ((ReadStates) states).notCovered(topic + " has equal records, of which only one had to be processed");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void requireComparable(Object id, Set<?> done) {
+        boolean plain = id instanceof String || id instanceof Number;
+        if (plain && !done.isEmpty() && done.stream().noneMatch(one -> one == null || id.getClass().isInstance(one))) {
+            throw HookError.wrong("processing(\"" + topic + "\", …)", "returns objects of the class "
+                    + done.iterator().next().getClass().getSimpleName() + ", but records are identified by a "
+                    + id.getClass().getSimpleName() + "; convert the records with identifiedBy(…)");
+        }
     }
 
     /** Returns {@code TOPIC-processed-once}: nothing is processed more often than the topic has it. */
@@ -78,8 +100,11 @@ public final class Processing {
             for (Object one : new LinkedHashSet<>(done)) {
                 List<KafkaRecord> equal = records.getOrDefault(one, List.of());
                 if (equal.stream().map(Processing::sequence).distinct().count() == 1 && equal.get(0).key() != null) {
-                    KafkaRecord before = latest.put(sequence(equal.get(0)), equal.get(0));
-                    if (before != null && before.offset() > equal.get(0).offset()) {
+                    KafkaRecord before = latest.get(sequence(equal.get(0)));
+                    Optional<KafkaRecord> next =
+                            equal.stream().filter(record -> before == null || record.offset() > before.offset()).findFirst();
+                    next.ifPresent(record -> latest.put(sequence(record), record));
+                    if (next.isEmpty()) {
                         return Optional.of(before + " was processed before " + equal.get(0) + "; both have the key "
                                 + before.key());
                     }
@@ -99,7 +124,7 @@ public final class Processing {
 
     private Map<Object, List<KafkaRecord>> recordsByIdentity() {
         Map<Object, List<KafkaRecord>> records = new HashMap<>();
-        kafka.records(topic).forEach(
+        kafka.running().records(topic, true).forEach(
                 record -> records.computeIfAbsent(identity.apply(record), any -> new ArrayList<>()).add(record));
         return records;
     }

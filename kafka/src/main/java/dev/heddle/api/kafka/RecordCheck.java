@@ -6,6 +6,8 @@ import dev.heddle.api.internal.DefinedProperty;
 import dev.heddle.api.internal.FinalStateMonitor;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.internal.StateProperty;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.invariants.GeneralInvariants;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,28 +21,46 @@ import java.util.function.Predicate;
 final class RecordCheck {
     private RecordCheck() {}
 
+    /** An invariant that names the usual reason for not having been checked. */
+    private record OfRecords(Invariant checks) implements Invariant {
+        @Override
+        public String id() {
+            return checks.id();
+        }
+
+        @Override
+        public Monitor newMonitor() {
+            return checks.newMonitor();
+        }
+
+        @Override
+        public String needs() {
+            return "records of its topic that the application has handled; check the topic's name and the values";
+        }
+    }
+
     /** @param wrong returns the text of the violation, if the property does not hold yet */
     static Property eventually(
             String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<String>> wrong) {
-        return DefinedProperty.within(within, scenario -> GeneralInvariants.eventually(id,
+        return DefinedProperty.within(within, scenario -> new OfRecords(GeneralInvariants.eventually(id,
                 () -> new FinalStateMonitor(id, scenario,
-                        states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)), false)));
+                        states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)), false))));
     }
 
     /** @param wrong returns the text of a violation; it is called only if the processed values have changed */
     static Property always(String id, Function<States, ? extends Collection<?>> processed,
             Predicate<List<?>> hasRecords, Function<List<?>, Optional<String>> wrong) {
-        return (DefinedProperty) scenario -> new StateProperty(id, scenario, () -> new Predicate<>() {
+        return (DefinedProperty) scenario -> new OfRecords(new StateProperty(id, scenario, () -> new Predicate<>() {
             private List<?> checked = List.of();
 
             @Override
             public boolean test(States states) {
                 List<?> done = new ArrayList<>(processed.apply(states));
                 boolean changed = !done.equals(checked);
-                checked = done;
-                return ((ReadStates) states)
-                        .verdict(changed && hasRecords.test(done), changed ? wrong.apply(done) : Optional.empty());
+                Optional<String> violation = changed ? wrong.apply(done) : Optional.empty();
+                checked = violation.isEmpty() ? done : checked;
+                return ((ReadStates) states).verdict(changed && hasRecords.test(done), violation);
             }
-        });
+        }));
     }
 }

@@ -61,12 +61,17 @@ final class MainThread {
             Files.createDirectories(path.getParent());
             Files.writeString(path, file.getValue());
         }
-        if (scenario.launcher != null && settings.program == null && node.version() != AppVersion.OLD) {
+        if (usesLauncher()) {
             return scenario.launcher.get();
         }
         reception.open();
         main.run(settings.arguments.toArray(String[]::new));
         return null;
+    }
+
+    private boolean usesLauncher() {
+        return scenario.launcher != null && scenario.process(node.index()).program == null
+                && node.version() != AppVersion.OLD;
     }
 
     @SuppressWarnings("unchecked")
@@ -117,7 +122,7 @@ final class MainThread {
     }
 
     private boolean isStarting() {
-        return scenario.launcher != null || port.nowNanos() - begunNanos < START_NANOS;
+        return usesLauncher() || port.nowNanos() - begunNanos < START_NANOS;
     }
 
     /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
