@@ -47,7 +47,8 @@ public record Program(String mainClass, List<Path> classPath) {
 
     /** Returns a copy whose class path is followed by the scenario's, for a version that differs in a few classes. */
     public Program beforeScenarioClassPath() {
-        List<Path> scenario = inJars(mainClass, StaticCalls.systemProperties().getProperty("java.class.path")).classPath;
+        List<Path> scenario =
+                inJars(mainClass, StaticCalls.systemProperties().getProperty("java.class.path")).classPath;
         return new Program(mainClass, Stream.concat(classPath.stream(), scenario.stream()).toList());
     }
 

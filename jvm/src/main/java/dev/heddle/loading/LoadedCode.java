@@ -94,7 +94,8 @@ final class LoadedCode implements CodeUnderTest {
     @Override
     public List<SourceFile> sources() {
         Map<String, SourceFile> byPath = new TreeMap<>();
-        withPrograms().flatMap(code -> code.ownSources().stream()).forEach(file -> byPath.putIfAbsent(file.path(), file));
+        withPrograms().flatMap(code -> code.ownSources().stream())
+                .forEach(file -> byPath.putIfAbsent(file.path(), file));
         return List.copyOf(byPath.values());
     }
 

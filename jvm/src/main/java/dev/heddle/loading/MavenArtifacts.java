@@ -102,7 +102,8 @@ public final class MavenArtifacts {
             String errors = output.lines().map(line -> line.replaceAll("\\e\\[\\d*m|\\[ERROR]", "").strip())
                     .collect(Collectors.joining(" "));
             if (maven.onExit().join().exitValue() != 0) {
-                throw new IOException(errors.replaceFirst(".*?program:jar:1:? ", "").replaceFirst(" *-> \\[Help.*", ""));
+                throw new IOException(
+                        errors.replaceFirst(".*?program:jar:1:? ", "").replaceFirst(" *-> \\[Help.*", ""));
             }
         } finally {
             maven.destroy();

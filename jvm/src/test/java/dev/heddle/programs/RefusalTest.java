@@ -160,4 +160,15 @@ class RefusalTest {
         assertDenied(what, UnsupportedOperationException.class, () -> SctpChannel.open());
         assertDenied("used RMI", RemoteException.class, () -> LocateRegistry.createRegistry(0));
     }
+
+    @Test
+    void aLibraryThatThrowsItsOwnErrorForMissingNativeCodeIsRefusedToo() {
+        assertDenied("loaded native code", UnsatisfiedLinkError.class, () -> {
+            try {
+                System.loadLibrary("compressor");
+            } catch (UnsatisfiedLinkError refused) {
+                throw new UnsatisfiedLinkError("unsupported platform");
+            }
+        });
+    }
 }

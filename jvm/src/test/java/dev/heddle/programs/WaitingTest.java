@@ -12,6 +12,7 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
 import java.lang.ref.ReferenceQueue;
+import java.nio.channels.Selector;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -374,6 +375,19 @@ class WaitingTest {
                 }
             }
             noteTime("block");
+        }));
+    }
+
+    @Test
+    void aThreadThatSpinsOnASelectorLetsTimePassSoon() {
+        assertEquals("few selects", story(() -> {
+            try (Selector selector = Selector.open()) {
+                int selects = 0;
+                for (long start = System.currentTimeMillis(); System.currentTimeMillis() == start; selects++) {
+                    selector.selectNow();
+                }
+                note(selects < 100 ? "few selects" : selects + " selects");
+            }
         }));
     }
 }

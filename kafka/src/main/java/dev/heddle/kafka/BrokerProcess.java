@@ -152,7 +152,8 @@ final class BrokerProcess {
         }
         producer.send(new ProducerRecord<>(command.topic(), command.key(), command.value()),
                 (stored, failure) -> answer.accept(failure != null ? failure : new KafkaRecord(
-                        stored.topic(), stored.partition(), stored.offset(), text(command.key()), text(command.value()))));
+                        stored.topic(), stored.partition(), stored.offset(), text(command.key()),
+                        text(command.value()))));
     }
 
     private static String text(String sent) {
@@ -191,6 +192,7 @@ final class BrokerProcess {
         Partition partition = online.get();
         UnifiedLog log = partition.log().get();
         return partition.isLeader() && partition.getLeaderEpoch() == epoch
-                && partition.leaderEpochStartOffsetOpt().exists(start -> log.highWatermark() >= (Long) start) ? log : null;
+                && partition.leaderEpochStartOffsetOpt().exists(start -> log.highWatermark() >= (Long) start) ? log
+                        : null;
     }
 }

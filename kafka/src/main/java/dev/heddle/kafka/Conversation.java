@@ -76,7 +76,8 @@ final class Conversation implements Wiretap {
     private void request(ByteBuffer frame) {
         short key = frame.getShort(0);
         // A client asks for the versions in a version that the broker may not know.
-        if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id || notes.areWanted() && key != ApiKeys.API_VERSIONS.id) {
+        if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id
+                || notes.areWanted() && key != ApiKeys.API_VERSIONS.id) {
             RequestHeader header = RequestHeader.parse(frame);
             ApiMessage request = AbstractRequest
                     .parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request.data();
@@ -91,7 +92,8 @@ final class Conversation implements Wiretap {
             return;
         }
         AbstractResponse response = AbstractResponse.parseResponse(frame, asked.header);
-        note(() -> words.response(asked.request, response));
+        note(() -> words.response(response));
+        note(Note.Kind.CHANGE, "partitions", () -> words.assignment(asked.request, response.data()));
         if (asked.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());
         } else if (asked.request instanceof EndTxnRequestData end
@@ -107,16 +109,21 @@ final class Conversation implements Wiretap {
         response.responses().forEach(topic -> topic.partitionResponses().stream()
                 .filter(partition -> partition.errorCode() == 0).forEach(partition -> {
                     TopicPartition place = words.partition(topic.name(), topic.topicId(), partition.index());
-                    List<KafkaRecord> records = PartitionLog.recordsOf(batches.get(place), place, partition.baseOffset());
+                    List<KafkaRecord> records =
+                            PartitionLog.recordsOf(batches.get(place), place, partition.baseOffset());
                     acknowledged.stored(batches.get(place), records);
                     note(() -> words.acknowledgement(records));
                 }));
     }
 
     private void note(Supplier<String> clause) {
+        note(Note.Kind.EVENT, "", clause);
+    }
+
+    private void note(Note.Kind kind, String about, Supplier<String> clause) {
         String text = notes.areWanted() ? clause.get() : "";
         if (!text.isEmpty()) {
-            notes.add(Note.Kind.EVENT, text, "");
+            notes.add(kind, text, about);
         }
     }
 }

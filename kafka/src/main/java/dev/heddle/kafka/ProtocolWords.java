@@ -69,12 +69,16 @@ final class ProtocolWords {
                     .forEach(record -> records.add(quoted(record) + " to " + place)));
             return clause("produces ", records) + (produce.acks() < 0 ? "" : " with acks=" + produce.acks());
         } else if (request instanceof OffsetCommitRequestData commit) {
-            List<String> offsets = commit.topics().stream().flatMap(topic -> topic.partitions().stream().flatMap(one -> offset(
-                    partition(topic.name(), topic.topicId(), one.partitionIndex()), one.committedOffset()))).toList();
+            List<String> offsets = commit.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream().flatMap(one -> offset(
+                            partition(topic.name(), topic.topicId(), one.partitionIndex()), one.committedOffset())))
+                    .toList();
             return offsets.equals(lastCommits.put(commit.memberId(), offsets)) ? "" : clause("commits ", offsets);
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
-            return clause("adds to its transaction ", commit.topics().stream().flatMap(topic -> topic.partitions().stream()
-                    .flatMap(one -> offset(new TopicPartition(topic.name(), one.partitionIndex()), one.committedOffset())))
+            return clause("adds to its transaction ", commit
+                    .topics().stream().flatMap(topic -> topic.partitions().stream()
+                            .flatMap(one -> offset(new TopicPartition(topic.name(), one.partitionIndex()),
+                                    one.committedOffset())))
                     .toList());
         }
         return request instanceof LeaveGroupRequestData leave ? "leaves the group " + leave.groupId() : "";
@@ -84,7 +88,8 @@ final class ProtocolWords {
     private Stream<String> offset(TopicPartition place, long offset) {
         String after = topics.apply(place.topic()).stream()
                 .filter(record -> record.partition() == place.partition() && record.offset() < offset)
-                .max(Comparator.comparingLong(KafkaRecord::offset)).map(last -> " (after " + quoted(last) + ")").orElse("");
+                .max(Comparator.comparingLong(KafkaRecord::offset)).map(last -> " (after " + quoted(last) + ")")
+                .orElse("");
         return offset == 0 ? Stream.empty() : Stream.of("offset " + offset + " of " + place + after);
     }
 
@@ -92,18 +97,24 @@ final class ProtocolWords {
         return clause("gets the acknowledgement of " + broker + " for ", records);
     }
 
-    String response(ApiMessage request, AbstractResponse response) {
-        List<Errors> errors = response.errorCounts().keySet().stream().filter(error -> error.code() != 0).sorted().toList();
+    String response(AbstractResponse response) {
+        List<Errors> errors =
+                response.errorCounts().keySet().stream().filter(error -> error.code() != 0).sorted().toList();
         if (response.data() instanceof FetchResponseData fetch) {
             return clause("fetches ", fetched(fetch));
-        } else if (!errors.isEmpty()) {
-            return refusal(response.apiKey(), errors.get(0));
-        } else if (request instanceof SyncGroupRequestData sync) {
-            byte[] assignment = ((SyncGroupResponseData) response.data()).assignment();
-            boolean ofConsumer = sync.protocolType() == null || sync.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
+        }
+        return errors.isEmpty() ? "" : refusal(response.apiKey(), errors.get(0));
+    }
+
+    /** Returns the words for the end of a rebalance, in either protocol of consumer groups. */
+    String assignment(ApiMessage request, ApiMessage response) {
+        if (request instanceof SyncGroupRequestData sync) {
+            byte[] assignment = ((SyncGroupResponseData) response).assignment();
+            boolean ofConsumer =
+                    sync.protocolType() == null || sync.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
             return !ofConsumer || assignment.length == 0 ? "" : assigned(sync.groupId(),
                     ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment)).partitions().stream());
-        } else if (response.data() instanceof ConsumerGroupHeartbeatResponseData beat && beat.assignment() != null) {
+        } else if (response instanceof ConsumerGroupHeartbeatResponseData beat && beat.assignment() != null) {
             return assigned(((ConsumerGroupHeartbeatRequestData) request).groupId(),
                     beat.assignment().topicPartitions().stream().flatMap(
                             topic -> topic.partitions().stream().map(index -> partition("", topic.topicId(), index))));

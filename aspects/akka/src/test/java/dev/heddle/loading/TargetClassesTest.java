@@ -95,7 +95,8 @@ class TargetClassesTest {
             writeSample(adapter, version);
             try (ClassPath akka = ClassPath.open(TestClassPath.newestAkka())) {
                 Aspects aspects = new Aspects(List.of(), List.of(adapter), new JoinPoints(List.of()));
-                new TargetClasses(akka, aspects, name -> null, new Scopes(akka, Library.AKKA, Purpose.SCENARIO), folder.resolve("cache"))
+                new TargetClasses(akka, aspects, name -> null, new Scopes(akka, Library.AKKA, Purpose.SCENARIO),
+                        folder.resolve("cache"))
                         .find("scala.Option");
             }
         }
@@ -111,7 +112,8 @@ class TargetClassesTest {
                 return own == null ? Resources.bytes(parent, name + ".class") : own;
             };
             ClassWeaver weaver = new ClassWeaver(Aspects.of(Library.AKKA, parent), classBytes,
-                    name -> Scope.FRAMEWORK, new Fingerprints(akka, classBytes, new Scopes(akka, null, Purpose.SCENARIO)));
+                    name -> Scope.FRAMEWORK,
+                    new Fingerprints(akka, classBytes, new Scopes(akka, null, Purpose.SCENARIO)));
             weaver.prepare("akka.actor.UnstartedCell", "a jar", classBytes.apply("akka/actor/UnstartedCell"));
 
             List<String> dependencies = weaver

@@ -39,7 +39,8 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
 
     /** Returns true if an exception, or one of its causes, comes from a refused call. */
     public static boolean isRefusal(Throwable thrown) {
-        return CauseChain.anyMatch(thrown, cause -> CauseChain.says(cause, REFUSED) || cause instanceof UnsatisfiedLinkError);
+        return CauseChain.anyMatch(thrown,
+                cause -> CauseChain.says(cause, REFUSED) || cause instanceof UnsatisfiedLinkError);
     }
 
     /** The stack of a thread that does not return. */

@@ -100,7 +100,8 @@ public final class FewFaults {
         if (rng.chance(REPAIRS)) {
             plan.add(new Entry(at, null));
         }
-        if (limits.rounds() > 1 && settings.commands() < 0) {
+        if (limits.rounds() > 1 && settings.commands() < 0
+                && settings.weights().getOrDefault(CommandMove.NAME, 1.0) > 0) {
             addCommands();
         }
         plan.removeIf(entry -> entry.nanos() >= limits.nanos());
@@ -113,7 +114,8 @@ public final class FewFaults {
         for (Entry fault : plan) {
             for (int left = rng.nextInt(MAX_COMMANDS + 1); left > 0; left--) {
                 long distance = TimeUnit.MILLISECONDS.toNanos((long) COMMAND_MILLIS.next(rng));
-                entries.add(new Entry(Math.max(0, fault.nanos() + (rng.chance(BEFORE) ? -distance : distance)), commands));
+                entries.add(
+                        new Entry(Math.max(0, fault.nanos() + (rng.chance(BEFORE) ? -distance : distance)), commands));
             }
         }
         entries.sort(Comparator.comparingLong(Entry::nanos));
@@ -191,7 +193,8 @@ public final class FewFaults {
 
     private List<ExternalAction> command(Move commands, World world) {
         int count = commands.count(world);
-        return Stream.ofNullable(count == 0 ? null : (ExternalAction) commands.at(world, rng.nextInt(count), rng)).toList();
+        return Stream.ofNullable(count == 0 ? null : (ExternalAction) commands.at(world, rng.nextInt(count), rng))
+                .toList();
     }
 
     /** Begins a fault. If a special form of it is not possible, such as a loss of power, begins its plain form. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.audit.RoundTrip;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.End;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Settle;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +78,15 @@ class RoundsTest {
             }
         }
         assertEquals(12, most);
+    }
+
+    @Test
+    void faultsComeWithCommandsEvenIfClientsSendNoOthers() {
+        var settings = new FuzzSettings(TARGET.workload(), 2, -1, Set.of(Crash.KIND), Map.of("command", 1e-12));
+        try (var coordinator = new Coordinator(TARGET.withReaction(Duration.ofSeconds(1)), List.of(), OPTIONS)) {
+            new NumberedExecution(1, 0).run(coordinator, Strategies.all().get(0), settings, StepListener.NONE);
+            assertTrue(coordinator.events().stream().map(At::plain).anyMatch(Command.class::isInstance));
+        }
     }
 
     @Test

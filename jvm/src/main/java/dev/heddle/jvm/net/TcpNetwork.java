@@ -190,7 +190,8 @@ public final class TcpNetwork {
         InetSocketAddress local = new InetSocketAddress(loopback ? InetAddress.getLoopbackAddress() : addressOf(from),
                 bound == null ? freePort() : bound.getPort());
         Connection connection = new Connection(port, from, node, new Connection.Addresses(local, to));
-        connection.tap = node != null && !from.isServer() && taps.containsKey(node.index()) ? taps.get(node.index()).get() : null;
+        connection.tap = node != null && !from.isServer() && taps.containsKey(node.index())
+                ? taps.get(node.index()).get() : null;
         return open(connection, () -> node == null ? known : listenerOf(node, to));
     }
 

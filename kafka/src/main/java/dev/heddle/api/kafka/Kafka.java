@@ -266,16 +266,17 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * @param within the virtual time that the brokers need to recover
      */
     public Property acknowledgedRecordsSurvive(String topic, Duration within) {
-        return RecordCheck.eventually(topic + "-records-survive", within, states -> !acknowledged(topic).isEmpty(), states -> {
-            List<String> leaders = running().leaders(topic);
-            for (int partition = 0; partition < leaders.size(); partition++) {
-                ((ReadStates) states).read("the leader of " + topic + "-" + partition, leaders.get(partition));
-            }
-            Set<KafkaRecord> stored = new HashSet<>(records(topic));
-            return acknowledged(topic).stream().filter(record -> !stored.contains(record)).findFirst()
-                    .map(lost -> lost + " was acknowledged, but the leader " + leaders.get(lost.partition())
-                            + " does not have it");
-        });
+        return RecordCheck.eventually(topic + "-records-survive", within, states -> !acknowledged(topic).isEmpty(),
+                states -> {
+                    List<String> leaders = running().leaders(topic);
+                    for (int partition = 0; partition < leaders.size(); partition++) {
+                        ((ReadStates) states).read("the leader of " + topic + "-" + partition, leaders.get(partition));
+                    }
+                    Set<KafkaRecord> stored = new HashSet<>(records(topic));
+                    return acknowledged(topic).stream().filter(record -> !stored.contains(record)).findFirst()
+                            .map(lost -> lost + " was acknowledged, but the leader " + leaders.get(lost.partition())
+                                    + " does not have it");
+                });
     }
 
     @Override

@@ -36,6 +36,7 @@ public record KafkaRecord(String topic, int partition, long offset, String key, 
     /** Returns the value and the place, as in {@code "paid" (orders-0, offset 7)}. */
     @Override
     public String toString() {
-        return '"' + Excerpt.ofValue(String.valueOf(value)) + "\" (" + topic + "-" + partition + ", offset " + offset + ")";
+        return '"' + Excerpt.ofValue(String.valueOf(value)) + "\" (" + topic + "-" + partition + ", offset " + offset
+                + ")";
     }
 }

@@ -102,7 +102,8 @@ public final class Processing {
                 if (equal.stream().map(Processing::sequence).distinct().count() == 1 && equal.get(0).key() != null) {
                     KafkaRecord before = latest.get(sequence(equal.get(0)));
                     Optional<KafkaRecord> next =
-                            equal.stream().filter(record -> before == null || record.offset() > before.offset()).findFirst();
+                            equal.stream().filter(record -> before == null || record.offset() > before.offset())
+                                    .findFirst();
                     next.ifPresent(record -> latest.put(sequence(record), record));
                     if (next.isEmpty()) {
                         return Optional.of(before + " was processed before " + equal.get(0) + "; both have the key "

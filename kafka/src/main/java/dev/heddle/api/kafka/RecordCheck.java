@@ -44,7 +44,8 @@ final class RecordCheck {
             String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<String>> wrong) {
         return DefinedProperty.within(within, scenario -> new OfRecords(GeneralInvariants.eventually(id,
                 () -> new FinalStateMonitor(id, scenario,
-                        states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)), false))));
+                        states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)),
+                        false))));
     }
 
     /** @param wrong returns the text of a violation; it is called only if the processed values have changed */

@@ -144,7 +144,7 @@ final class Deeds {
             case WRITE -> !isWorthTelling(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
             case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
-            case LOG -> note.about().matches("DEBUG|TRACE|STACK") ? null : with(note,
+            case LOG -> note.about().matches("DEBUG|TRACE|STACK") || note.site().callee().equals("poll") ? null : with(note,
                     note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG, "logs \"" + logged(note.text()) + '"');
             case WAIT -> !placed || note.text().isEmpty() && endsSoon(step) ? null
                     : with(note, Kind.WAIT, note.text().isEmpty() ? "waits in " + note.site().callee() : note.text());
@@ -158,6 +158,7 @@ final class Deeds {
             case "stops" -> note.kind() == Kind.ACTION && note.place().isEmpty()
                     && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
             case "calls" -> note.place().isEmpty();
+            case "[Consumer", "[Producer" -> note.about().equals("INFO");
             case "loses" -> execution.event(step) instanceof Crash;
             case "replies" -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
@@ -217,7 +218,7 @@ final class Deeds {
             case "start" -> with(note, Kind.CREATION, "starts " + Sentences.name(created.owner()));
             case Deviations.RESUME -> note.site().callee().matches(SENDING + "|shutdown")
                     || Sentences.isMachinery(created) ? null
-                    : with(note, Kind.CREATION, "wakes " + Sentences.name(created.owner()));
+                            : with(note, Kind.CREATION, "wakes " + Sentences.name(created.owner()));
             default -> null;
         };
     }

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,7 +48,7 @@ final class Relevance {
     private static final double IMPORTANT = 4;
     private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
-    private static final Pattern QUOTED = Pattern.compile("\"[^\"]+\"");
+    private static final Pattern QUOTED = Pattern.compile("(?<!\\S)\"(.+?)\" (\\(|was )");
 
     private final Sentences sentences;
     private final AnnotatedExecution execution;
@@ -156,14 +156,17 @@ final class Relevance {
         }
     }
 
-    /** Adds the steps that handle a text which a violation has in quotes, such as the value of a record. */
+    /** Adds the steps that handle the subject of a violation such as {@code "o7" was never published}. */
     void addMentions(Violation violation) {
-        List<String> quoted = QUOTED.matcher(violation.detail()).results().map(MatchResult::group).limit(2).toList();
-        for (int step = 0; step < relevance.length; step++) {
-            boolean mentions = sentences.of(step).deeds().stream()
-                    .anyMatch(deed -> deed.kind() == Kind.EVENT && quoted.stream().anyMatch(deed.text()::contains));
-            raise(step, mentions ? IMPORTANT : 0);
-        }
+        QUOTED.matcher(violation.detail()).results().limit(2).forEach(quoted -> {
+            Predicate<String> names = Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate();
+            for (int step = 0; step < relevance.length; step++) {
+                raise(step, sentences.of(step).weight() > 0 && names.test(sentences.of(step).text()) ? 1 : 0);
+                for (Note deed : sentences.of(step).deeds()) {
+                    raise(step, deed.kind().compareTo(Kind.EVENT) <= 0 && names.test(deed.text()) ? IMPORTANT : 0);
+                }
+            }
+        });
     }
 
     /** Adds the next step of each actor that has stashed a message, which might have unstashed it. */

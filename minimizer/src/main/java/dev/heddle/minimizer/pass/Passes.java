@@ -14,6 +14,8 @@ import java.util.function.Function;
 public final class Passes {
     /** Executions with fewer events need no postponing. */
     private static final int LONG = 60;
+    /** Executions with more steps take seconds, which rounder times and names are not worth. */
+    private static final int COSTLY = 50_000;
     private static final double REASSIGNMENTS = 0.65;
 
     private Passes() {}
@@ -24,7 +26,7 @@ public final class Passes {
      * @param faults the kinds that may be inserted if that makes an execution shorter
      */
     public static Function<Execution, Plan> all(Set<Move> faults) {
-        return start -> start.schedule().header().timing().simulated() ? timed() : untimed(faults, start);
+        return start -> start.schedule().header().timing().simulated() ? timed(start) : untimed(faults, start);
     }
 
     /**
@@ -37,11 +39,12 @@ public final class Passes {
     }
 
     /** Returns the passes for interventions in simulated time. */
-    private static Plan timed() {
+    private static Plan timed(Execution start) {
         Pass singles = new Singles();
         return new Plan(
                 List.of(new WholeRounds(), Chunks.removed(), new FewerNodes(), new MilderFaults(), singles),
-                List.of(singles, new LastFaults(), new NodeNames(), new RoundTimes()),
+                start.length() > COSTLY ? List.of(singles)
+                        : List.of(singles, new LastFaults(), new NodeNames(), new RoundTimes()),
                 singles,
                 new Retime());
     }

@@ -107,7 +107,8 @@ final class Reception {
             port.respond(new Response(from, command.from(), command.operation(),
                     ScenarioSystem.responseText(scenario.commands(), answer),
                     answer instanceof Throwable
-                            || answer instanceof HttpAnswer http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR));
+                            || answer instanceof HttpAnswer http
+                                    && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR));
         }
     }
 

@@ -54,7 +54,8 @@ public final class CustomerOrder
     private Effect<OrderPlaced, State> place(State state, Place request) {
         return state.placed()
                 ? Effect().reply(request.replyTo(), state)
-                : Effect().persist(new OrderPlaced(id, request.customer())).thenReply(request.replyTo(), placed -> placed);
+                : Effect().persist(new OrderPlaced(id, request.customer())).thenReply(request.replyTo(),
+                        placed -> placed);
     }
 
     @Override

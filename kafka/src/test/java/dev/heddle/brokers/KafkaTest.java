@@ -1,0 +1,87 @@
+package dev.heddle.brokers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleException;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.storyfiles.StoryFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Real brokers under saved schedules. A search for these violations would take minutes. */
+@Tag("long")
+class KafkaTest {
+    /** The class loader that the tests pass on to each other. */
+    private static final Queue<TargetClassPath> SPARE = new ConcurrentLinkedQueue<>();
+
+    @AfterAll
+    static void close() {
+        SPARE.forEach(TargetClassPath::close);
+    }
+
+    private static ResolvedTarget open(Header header) {
+        return ResolvedTarget.open(new ScenarioSource(header.target(), TestClassPath.of(KafkaTest.class), SPARE),
+                header, "");
+    }
+
+    /** Replays a saved schedule in a scenario. A pass counts only if all of Kafka's properties had records to check. */
+    private static Outcome replay(String name, String scenario, boolean withBug) throws IOException, ScheduleException {
+        String text = Files.readString(Path.of("schedules", name + ".schedule")).replaceFirst("#\\w+", "#" + scenario);
+        Schedule schedule =
+                ScheduleFormat.parse(withBug ? text : text.replaceFirst("bugs: .*\n", ""), name, Faults.VOCABULARY);
+        try (ResolvedTarget target = open(schedule.header());
+                Replayer replayer = new Replayer(target.target(), target.target().invariants(), schedule.header())) {
+            Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
+            Set<String> unchecked = replayer.coordinator().unjudged().keySet();
+            assertTrue(withBug || unchecked.stream().allMatch(id -> id.startsWith("no-")), unchecked::toString);
+            return outcome;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"commits-first, billing, orders-all-processed", "repeats, billing, orders-processed-once",
+        "reverses, billing, orders-key-order", "acks-1, replication, orders-records-survive"})
+    void aMistakeViolatesItsPropertyAndItsFixDoesNot(String bug, String scenario, String property) throws Exception {
+        var violated = assertInstanceOf(Outcome.Violated.class, replay(bug, scenario, true));
+        assertEquals(property, violated.violation().invariant());
+        assertEquals(new Outcome.Passed(), replay(bug, scenario, false));
+    }
+
+    @Test
+    void theRecordsOfATransactionThatACrashAbortsDoNotCount() throws Exception {
+        assertEquals(new Outcome.Passed(), replay("repeats", "transactions", false));
+    }
+
+    @Test
+    @Tag("story")
+    void aStorySpeaksOfRecordsAndRebalances() throws Exception {
+        Path file = Path.of("schedules", "repeats.schedule");
+        Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
+        try (ResolvedTarget target = open(schedule.header())) {
+            Replay replay = new Replay(schedule, false, 1, false);
+            StoryFile.check(file, replay.run(target.target(), target.invariants()).story(target).lines());
+        }
+    }
+}
