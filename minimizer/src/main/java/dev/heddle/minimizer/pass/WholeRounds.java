@@ -40,7 +40,7 @@ final class WholeRounds implements Pass {
             private Execution current = start;
             /** The number of leading rounds that have not been removed singly yet. */
             private int untried = starts(start.events()).size() - 1;
-            private Iterator<List<Event>> remaining = without(start.events(), 0, untried);
+            private Iterator<List<Event>> remaining = without(start.events(), 0, untried > 1 ? untried : 0);
 
             @Override
             public Candidate next() {

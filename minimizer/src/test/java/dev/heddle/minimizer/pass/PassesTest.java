@@ -75,6 +75,13 @@ class PassesTest {
     }
 
     @Test
+    void theOnlyEarlierRoundIsRemovedOnce() {
+        Execution rounds = execution("at 1s crash n1", "at 2s settle 1s", "at 9s next round", "at 10s crash n2");
+        assertEquals(List.of("at 2s crash n2", "at 10s crash n2"),
+                all(new WholeRounds(), rounds, null).stream().map(PassesTest::lines).toList());
+    }
+
+    @Test
     void singlesTryEveryEventAndEveryFaultWithItsEndInWhateverOrder() {
         List<Event> events = STORY.events();
         for (Rng order : new Rng[] {null, new Rng(1), new Rng(2), new Rng(3), new Rng(4)}) {
