@@ -219,9 +219,11 @@ public final class Coordinator implements AutoCloseable {
 
     /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
     private Outcome ended(long steps, FairEndStrategy strategy) {
-        boolean fair = strategy.fair();
+        // If the target promises no time to recover, the fair end between two rounds is only a rest.
+        boolean fair = strategy.fair()
+                && (target.settleMillis() > 0 || !world.fairEnd().isFollowed() || strategy.missed() != null);
         Violation violation = steps % options.checkEvery() == 0 || system.isPreempted() ? null : checkAll();
-        if (world.fairEnd().isRunning() && !fair) {
+        if (world.fairEnd().isRunning() && !strategy.fair()) {
             monitors.cutOff();
         }
         boolean broken = violation != null;

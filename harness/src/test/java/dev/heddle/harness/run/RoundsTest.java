@@ -95,9 +95,19 @@ class RoundsTest {
                 "at 5s settle 1s", "at 7s next round", "at 8s end");
         ToyLiveness unasked =
                 new ToyLiveness(cluster -> cluster.clients().stream().noneMatch(sent -> sent.client().equals("c1")));
-        try (Replayer replayer = new Replayer(TARGET, List.of(unasked), HEADER)) {
+        try (Replayer replayer = new Replayer(TARGET.withSettleMillis(1000), List.of(unasked), HEADER)) {
             assertInstanceOf(Outcome.Violated.class, replayer.strict(schedule, StepListener.NONE).outcome());
             assertEquals(schedule.events().subList(0, 4), replayer.coordinator().events());
+        }
+    }
+
+    @Test
+    void livenessIsNotJudgedAgainstATimeThatTheTargetHasNotPromised() {
+        try (Coordinator coordinator = new Coordinator(TARGET, List.of(new ToyLiveness(cluster -> false)), OPTIONS)) {
+            assertInstanceOf(Outcome.Passed.class,
+                    new NumberedExecution(1, 0).run(coordinator, Strategies.all().get(0), SETTINGS, StepListener.NONE));
+            assertEquals(2,
+                    coordinator.events().stream().map(At::plain).filter(Settle.NextRound.class::isInstance).count());
         }
     }
 

@@ -28,25 +28,29 @@ import java.util.stream.IntStream;
  */
 public record ToyTarget(
         List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix,
-        Preferences preferences) implements Target {
+        Preferences preferences, int settleMillis) implements Target {
 
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
-        return new ToyTarget(names, bug, (port, node) -> {}, () -> "", Preferences.DEFAULT);
+        return new ToyTarget(names, bug, (port, node) -> {}, () -> "", Preferences.DEFAULT, 0);
     }
 
     public ToyTarget withOnStart(BiConsumer<World, Node> action) {
-        return new ToyTarget(nodes, bug, action, claimSuffix, preferences);
+        return new ToyTarget(nodes, bug, action, claimSuffix, preferences, settleMillis);
     }
 
     public ToyTarget withClaimSuffix(Supplier<String> suffix) {
-        return new ToyTarget(nodes, bug, onStart, suffix, preferences);
+        return new ToyTarget(nodes, bug, onStart, suffix, preferences, settleMillis);
     }
 
     public ToyTarget withReaction(Duration reaction) {
         return new ToyTarget(nodes, bug, onStart, claimSuffix, new Preferences(
                 preferences.timing(), preferences.commands(), preferences.weights(), preferences.maxClockSkew(),
-                preferences.settleShare(), preferences.limits(), reaction));
+                preferences.settleShare(), preferences.limits(), reaction), settleMillis);
+    }
+
+    public ToyTarget withSettleMillis(int millis) {
+        return new ToyTarget(nodes, bug, onStart, claimSuffix, preferences, millis);
     }
 
     @Override
