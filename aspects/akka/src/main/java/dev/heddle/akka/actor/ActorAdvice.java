@@ -178,7 +178,7 @@ public final class ActorAdvice {
     /** Called when the journal of the running classic actor has failed, or has rejected an event. */
     public static void journalFailed(Throwable cause) {
         ActorHost host = ActorHost.current();
-        if (host == null || host.port.faultFree() || !StoreOutages.explain(cause)) {
+        if (host == null || host.port.faultFree() || !StoreOutages.excuse(cause, host.port::remark)) {
             supervised(cause);
         }
     }

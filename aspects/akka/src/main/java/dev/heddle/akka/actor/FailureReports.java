@@ -36,7 +36,7 @@ final class FailureReports {
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }
-        if (!port.faultFree() && StoreOutages.isFromStore(root(thrown)) && StoreOutages.explain(thrown)) {
+        if (!port.faultFree() && StoreOutages.isFromStore(root(thrown)) && StoreOutages.excuse(thrown, port::remark)) {
             return;
         }
         if (port.faultFree() && isInSettings(thrown, actor)) {

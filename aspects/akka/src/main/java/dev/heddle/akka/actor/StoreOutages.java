@@ -2,19 +2,22 @@ package dev.heddle.akka.actor;
 
 import akka.pattern.CircuitBreakerOpenException;
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Remark;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The failures by which a real persistence plugin reacts to faults. A correct application cannot avoid them. */
 final class StoreOutages {
     private static final Set<String> TYPED_WRAPPERS = Set.of("JournalFailureException", "DurableStateStoreException");
-    /**
-     * The SQLSTATEs of a broken connection, of a wait for a lock that has failed, and of a duplicate key. The last
-     * occurs if a write commits after it has timed out and its actor has recovered.
-     */
-    private static final Pattern STATES = Pattern.compile("08...|40001|HYT00|23505");
+    /** The SQLSTATEs of a broken connection, and of a wait for a lock that has failed. */
+    private static final Pattern OUTAGE_STATES = Pattern.compile("08...|40001|HYT00");
+    private static final String DUPLICATE_KEY = "23505";
 
     private StoreOutages() {}
 
@@ -23,16 +26,36 @@ final class StoreOutages {
         return TYPED_WRAPPERS.contains(thrown.getClass().getSimpleName());
     }
 
-    /** Returns true if a slow or unreachable database can explain the failure of a journal or store. */
-    static boolean explain(Throwable failure) {
+    /**
+     * Returns true if a fault can explain the failure of a journal or store. Leaves a remark if a mistake of the
+     * application could explain it too. Call it only after a fault.
+     */
+    static boolean excuse(Throwable failure, Consumer<Remark> remarks) {
+        if (isOutage(failure)) {
+            return true;
+        } else if (hasState(failure, DUPLICATE_KEY::equals)) {
+            // A write may commit after it has timed out and its actor has recovered.
+            remarks.accept(new Remark(Remark.Topic.SOUGHT,
+                    "a duplicate key in a journal or store was blamed on a fault (two writers would also cause it)"));
+            return true;
+        } else if (hasState(failure, Objects::isNull)) {
+            // A pool gives no state if it has closed the connection.
+            remarks.accept(new Remark(Remark.Topic.SOUGHT,
+                    "an SQLException without an SQLSTATE in a journal or store was blamed on a fault"));
+            return true;
+        }
+        return false;
+    }
+
+    private static boolean isOutage(Throwable failure) {
         return CauseChain.anyMatch(failure, cause -> cause instanceof TimeoutException
                 || cause instanceof CircuitBreakerOpenException
                 || cause.getClass().getSimpleName().equals("RecoveryTimedOut")
-                || cause instanceof SQLException sql && isOutage(sql.getSQLState()));
+                || cause instanceof SQLTransientConnectionException)
+                || hasState(failure, state -> state != null && OUTAGE_STATES.matcher(state).matches());
     }
 
-    /** @param state null if the exception comes from a pool, which has timed out or has closed the connection */
-    private static boolean isOutage(String state) {
-        return state == null || STATES.matcher(state).matches();
+    private static boolean hasState(Throwable failure, Predicate<String> test) {
+        return CauseChain.anyMatch(failure, cause -> cause instanceof SQLException sql && test.test(sql.getSQLState()));
     }
 }
