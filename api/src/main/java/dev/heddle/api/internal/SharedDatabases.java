@@ -25,10 +25,17 @@ public interface SharedDatabases {
     /**
      * The server's end of a connection.
      *
-     * @param transactionTimeout the time after which a transaction can no longer commit, or zero for no limit
      * @param abort closes the connection and rolls its transaction back, even in the middle of a statement
      */
-    record SqlSession(Connection connection, SqlDialect dialect, Duration transactionTimeout, Runnable abort) {}
+    record SqlSession(Connection connection, SqlDialect dialect, TransactionRules rules, Runnable abort) {}
+
+    /**
+     * The rules of the expected database that the embedded database lacks.
+     *
+     * @param timeout the age of a transaction at which its session is ended, or zero for no limit
+     * @param abortsOnFailure true if a transaction can only be rolled back after a statement has failed
+     */
+    record TransactionRules(Duration timeout, boolean abortsOnFailure) {}
 
     /** The language in which an application talks to the embedded database. */
     interface SqlDialect {

@@ -108,7 +108,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
             Connection opened = open(requested);
             Object id = rows(opened, "SELECT SESSION_ID()").get(0).get(0);
             // Closing the connection would need a lock that a crashed thread may still hold.
-            return new SqlSession(opened, dialect, UrlDialect.transactionTimeout(requested),
+            return new SqlSession(opened, dialect, dialect.rules(requested),
                     () -> rows("SELECT ABORT_SESSION(" + id + ")"));
         }
 

@@ -1,6 +1,7 @@
 package dev.heddle.api.service;
 
 import dev.heddle.api.internal.SharedDatabases.SqlDialect;
+import dev.heddle.api.internal.SharedDatabases.TransactionRules;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -86,8 +87,13 @@ enum UrlDialect implements SqlDialect {
                         + "'; change the application's URL with Scenario.config"));
     }
 
+    /** Returns the rules for a URL. With {@code autosave}, the driver undoes only the statement that has failed. */
+    TransactionRules rules(String url) {
+        return new TransactionRules(transactionTimeout(url), this == POSTGRESQL && !url.contains("autosave=always"));
+    }
+
     /** Returns PostgreSQL's {@code transaction_timeout} among the options of a URL, or zero. */
-    static Duration transactionTimeout(String url) {
+    private static Duration transactionTimeout(String url) {
         Matcher option = TRANSACTION_TIMEOUT.matcher(url);
         return option.find() ? Duration.of(Long.parseLong(option.group(1)), UNITS.get(option.group(2))) : Duration.ZERO;
     }

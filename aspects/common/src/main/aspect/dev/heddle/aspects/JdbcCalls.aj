@@ -4,6 +4,7 @@ import dev.heddle.loading.Advises;
 import dev.heddle.system.service.ServiceCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.IntPredicate;
 
 /** Advice that leads a node's connections to the shared database, and puts the network between them. */
 public aspect JdbcCalls {
@@ -21,6 +22,18 @@ public aspect JdbcCalls {
             execution(Connection org.h2.jdbcx.JdbcDataSourc*.getConnection(..)) && this(source) {
         String url = ServiceCalls.urlOf(source);
         return ServiceCalls.hasDatabase(url) ? ServiceCalls.connect(url) : proceed(source);
+    }
+
+    /** Lets a transaction time out while another one waits for it. */
+    @Advises(value = "org.h2.mvstore.tx.Transaction", method = "waitForThisToEnd", optional = true)
+    boolean around(int millis) : execution(boolean org.h2.mvstore.tx.Transactio*.waitForThisToEnd(..))
+            && args(millis, ..) {
+        return ServiceCalls.awaitLock(millis, new IntPredicate() {
+            @Override
+            public boolean test(int partMillis) {
+                return proceed(partMillis);
+            }
+        });
     }
 
     /** Slows the busy loop in which H2 waits for another transaction. */

@@ -3,6 +3,7 @@ package dev.heddle.system.service;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.jvm.Carrier;
+import dev.heddle.system.service.SqlText.Effect;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -68,7 +69,11 @@ final class RemoteJdbc implements InvocationHandler {
             requireStandard((Class<?>) arguments[0]);
         } else if (name.equals("setObject") && arguments[1] != null) {
             requireStandard(arguments[1].getClass());
-        } else if (name.equals("setAutoCommit") && (Boolean) arguments[0]) {
+        } else if (name.equals("setAutoCommit") && (Boolean) arguments[0] && session.isInTransaction()) {
+            ((Connection) proxy).commit();
+        } else if (name.endsWith("Savepoint")) {
+            return session.perform(Effect.SAVEPOINT, () -> Internals.call(method, real, arguments));
+        } else if (name.equals("close") && connection == null) {
             session.transactionEnded();
         }
         boolean travels = name.startsWith("execute") || name.equals("commit") || name.equals("rollback");
@@ -81,7 +86,7 @@ final class RemoteJdbc implements InvocationHandler {
         if (travels) {
             return exchange(method, arguments, sql.isEmpty() ? name : sql);
         }
-        Object result = takesSql ? run(method, arguments, sql) : Internals.call(method, real, arguments);
+        Object result = takesSql ? prepare(method, arguments, sql) : Internals.call(method, real, arguments);
         return result instanceof Statement && method.getReturnType().isInterface()
                 ? new RemoteJdbc(session, result, proxy, sql).proxy(method.getReturnType())
                 : result;
@@ -94,15 +99,14 @@ final class RemoteJdbc implements InvocationHandler {
     }
 
     private Object exchange(Method method, Object[] arguments, String sql) throws Throwable {
-        String command = SqlText.summary(sql);
-        session.awaitCommand(command);
-        Object result = run(method, arguments, sql);
-        if (connection == null && arguments == null) {
-            // This was a commit, or a rollback without a savepoint.
-            session.transactionEnded();
-        }
-        session.awaitResult(command);
-        return result;
+        boolean namesSavepoint = connection == null && arguments != null;
+        return session.exchange(sql, namesSavepoint ? Effect.BACK_TO_SAVEPOINT : SqlText.effect(sql),
+                () -> run(method, arguments, sql));
+    }
+
+    /** Prepares a statement. H2 reports some failures now that a remote database would report on execution. */
+    private Object prepare(Method method, Object[] arguments, String sql) throws Throwable {
+        return session.abortingOnFailure(() -> run(method, arguments, sql));
     }
 
     /** Passes a statement to H2. Ends the run if H2 cannot understand it, since the real database might. */

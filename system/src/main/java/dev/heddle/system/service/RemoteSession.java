@@ -3,45 +3,102 @@ package dev.heddle.system.service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.SharedDatabases.SqlSession;
 import dev.heddle.harness.world.Port;
+import dev.heddle.system.service.SqlText.Effect;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.concurrent.CompletionException;
 
-/** The way from a node to its session in the database. It breaks if a message is lost, or a transaction is too old. */
+/**
+ * The way from a node to its session in the database, and the state of that session's transaction. The way breaks if a
+ * message is lost, or a transaction is too old.
+ */
 final class RemoteSession {
 
     /** The SQLSTATE of a broken connection. */
     private static final String CONNECTION_FAILURE = "08006";
-    private static final long NEVER = Long.MAX_VALUE;
+    private static final String IN_FAILED_TRANSACTION = "25P02";
+
+    /** A call of the embedded database. */
+    interface SqlCall {
+        Object run() throws Throwable;
+    }
 
     final SqlSession server;
     final Port port;
     private final ServiceContext network;
-    /** The time at which the open transaction expires. */
-    private long deadlineNanos = NEVER;
+    private final TransactionTimeouts timeouts;
+    private boolean inTransaction;
+    private boolean hasSavepoint;
+    /** The exception that has aborted the open transaction, or null. */
+    private SQLException abortCause;
     /** The exception that has broken the connection, or null. */
     private SQLException failure;
 
-    RemoteSession(SqlSession server, ServiceContext network, Port port) {
+    RemoteSession(SqlSession server, ServiceContext network, Port port, TransactionTimeouts timeouts) {
         this.server = server;
         this.network = network;
         this.port = port;
+        this.timeouts = timeouts;
     }
 
-    /** Waits until a command has reached the database. */
-    void awaitCommand(String command) throws SQLException {
+    /** Sends a command to the database, runs it there, and waits until its result has reached the node. */
+    Object exchange(String sql, Effect effect, SqlCall call) throws Throwable {
+        String command = SqlText.summary(sql);
         await("sql " + command);
-        if (port.nowNanos() > deadlineNanos) {
-            throw broken("terminating connection due to transaction timeout", null);
+        Object result = perform(effect, call);
+        await("result of " + command);
+        return result;
+    }
+
+    /** Runs a command that has reached the database. */
+    Object perform(Effect effect, SqlCall call) throws Throwable {
+        timeouts.enforce();
+        beginUnlessAutoCommit();
+        if (effect == Effect.END) {
+            if (abortCause != null) {
+                // PostgreSQL turns the commit of an aborted transaction into a rollback, without an error.
+                server.connection().rollback();
+            }
+            transactionEnded();
+            return call.run();
+        } else if (abortCause != null && effect != Effect.BACK_TO_SAVEPOINT) {
+            throw new SQLException("current transaction is aborted, commands ignored until end of transaction block",
+                    IN_FAILED_TRANSACTION, abortCause);
         }
-        if (deadlineNanos == NEVER && !server.transactionTimeout().isZero() && !server.connection().getAutoCommit()) {
-            deadlineNanos = port.nowNanos() + server.transactionTimeout().toNanos();
+        Object result = abortingOnFailure(call);
+        abortCause = null;
+        hasSavepoint |= effect == Effect.SAVEPOINT;
+        // The command may have been BEGIN.
+        beginUnlessAutoCommit();
+        return result;
+    }
+
+    /** Runs or prepares a statement. Its failure aborts the transaction, if the expected database does so. */
+    Object abortingOnFailure(SqlCall call) throws Throwable {
+        try {
+            return call.run();
+        } catch (SQLException e) {
+            if (server.rules().abortsOnFailure() && abortCause == null && !server.connection().isClosed()) {
+                beginUnlessAutoCommit();
+                abortCause = inTransaction ? e : null;
+                if (inTransaction && !hasSavepoint) {
+                    // The locks are released at once, before the application rolls back.
+                    server.connection().rollback();
+                }
+            }
+            throw e;
         }
     }
 
-    /** Waits until the result of a command has reached the node. */
-    void awaitResult(String command) throws SQLException {
-        await("result of " + command);
+    boolean isInTransaction() {
+        return inTransaction;
+    }
+
+    private void beginUnlessAutoCommit() throws SQLException {
+        if (!inTransaction && !server.connection().getAutoCommit()) {
+            inTransaction = true;
+            timeouts.start(this, server.rules().timeout());
+        }
     }
 
     /** Returns the exception for a call that H2 has failed. On a broken connection, it names the original cause. */
@@ -52,7 +109,10 @@ final class RemoteSession {
     }
 
     void transactionEnded() {
-        deadlineNanos = NEVER;
+        inTransaction = false;
+        hasSavepoint = false;
+        abortCause = null;
+        timeouts.cancel(this);
     }
 
     private void await(String text) throws SQLException {
@@ -63,7 +123,9 @@ final class RemoteSession {
         }
     }
 
-    private SQLException broken(String message, Throwable cause) {
+    /** Ends the session, and returns the exception that its node gets. */
+    SQLException broken(String message, Throwable cause) {
+        transactionEnded();
         server.abort().run();
         failure = new SQLNonTransientConnectionException(message, CONNECTION_FAILURE, cause);
         return failure;

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /** The network between the nodes and the simulated services of a scenario. */
 public final class ServiceCalls implements ServiceContext, SharedDatabases {
@@ -32,9 +33,11 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     private final List<Service<?>> started = new ArrayList<>();
     private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
     private final List<SqlServer> databases = new ArrayList<>();
+    private final TransactionTimeouts timeouts;
 
     public ServiceCalls(SimulatedJvm jvm) {
         this.jvm = jvm;
+        timeouts = new TransactionTimeouts(jvm.port());
         jvm.attach(this);
     }
 
@@ -102,9 +105,10 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
         }
         session.dialect().product().ifPresent(
                 product -> calls.jvm.port().remark(new Remark(Remark.Topic.REPLACED, product + " (by H2)")));
+        RemoteSession remote = new RemoteSession(session, calls, calls.jvm.port(), calls.timeouts);
         // An observer could not wake the threads that wait for the session's locks.
-        calls.onCrash(() -> calls.jvm.background().run(null, session.abort()));
-        return RemoteJdbc.of(new RemoteSession(session, calls, calls.jvm.port()));
+        calls.onCrash(() -> calls.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
+        return RemoteJdbc.of(remote);
     }
 
     /** Returns the URL of one of H2's data sources. */
@@ -120,7 +124,13 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     public static void awaitOtherTransaction() {
         if (SimulatedThread.currentOwner() != null && current() != null && !current().databases.isEmpty()) {
             LockSupport.parkNanos(RETRY_NANOS);
+            current().timeouts.enforce();
         }
+    }
+
+    /** Runs H2's wait for a row that another transaction has locked; see {@link TransactionTimeouts#await}. */
+    public static boolean awaitLock(int millis, IntPredicate wait) {
+        return current() == null ? wait.test(millis) : current().timeouts.await(millis, wait);
     }
 
     /** Called after a node has crashed. */
@@ -133,6 +143,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     public void reset() {
         started.clear();
         databases.clear();
+        timeouts.clear();
         cleanups.clear();
     }
 }

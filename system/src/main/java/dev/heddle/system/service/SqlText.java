@@ -4,19 +4,41 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The short names of SQL statements in schedules and stories. */
+/** The short names of SQL statements in schedules and stories, and their effects on a transaction. */
 final class SqlText {
 
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("(?s)'[^']*'|--[^\\n]*|/\\*.*?\\*/");
     private static final Pattern VERB = Pattern.compile("\\w+(?: \\w+(?=\\())?");
     private static final Pattern TABLE =
             Pattern.compile("\\b(from|into|update|table)\\s+(?:if (?:not )?exists )?([\\w.]+)");
+    private static final Pattern CONTROL =
+            Pattern.compile("(?:^|;)\\s*(commit|rollback|savepoint)\\b([^;]*\\bto\\b)?[^;]*[;\\s]*$");
+
+    /** The effect of a command on the open transaction. */
+    enum Effect {
+        NONE, END, SAVEPOINT, BACK_TO_SAVEPOINT
+    }
 
     private SqlText() {}
 
+    /** Returns the effect of the last statement in a text. */
+    static Effect effect(String sql) {
+        Matcher control = CONTROL.matcher(code(sql));
+        if (!control.find()) {
+            return Effect.NONE;
+        } else if (control.group(1).equals("savepoint")) {
+            return Effect.SAVEPOINT;
+        }
+        return control.group(2) == null ? Effect.END : Effect.BACK_TO_SAVEPOINT;
+    }
+
+    private static String code(String sql) {
+        return COMMENT_OR_LITERAL.matcher(sql).replaceAll(" ").replace("\"", "").toLowerCase(Locale.ROOT);
+    }
+
     /** Returns the verb and the first table of a statement, such as {@code insert into event_journal}. */
     static String summary(String sql) {
-        String code = COMMENT_OR_LITERAL.matcher(sql).replaceAll(" ").replace("\"", "").toLowerCase(Locale.ROOT);
+        String code = code(sql);
         Matcher verb = VERB.matcher(code);
         Matcher table = TABLE.matcher(code);
         if (!verb.find()) {

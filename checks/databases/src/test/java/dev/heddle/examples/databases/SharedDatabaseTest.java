@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.List;
 import org.h2.jdbcx.JdbcDataSource;
@@ -46,12 +47,76 @@ class SharedDatabaseTest {
     @Test
     void rollsBackATransactionAfterItsTimeout() {
         Heddle.settings().executions(1).check(() -> completing(1, connection -> {
-            Connection limited = DriverManager.getConnection(URL + "?options=-c%20transaction_timeout=3s");
-            limited.setAutoCommit(false);
+            Connection limited = limitedToThreeSeconds();
             writeSlowly(limited, "INSERT INTO names VALUES ('a')", 2);
             writeSlowly(limited, "INSERT INTO names VALUES ('b')", 2);
             assertThrows(SQLException.class, () -> writeSlowly(limited, "INSERT INTO names VALUES ('c')", 4));
             assertEquals(2, connection.createStatement().executeUpdate("DELETE FROM names"));
+        }));
+    }
+
+    @Test
+    void releasesTheLocksOfASilentSessionAtItsTimeout() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+            for (String sql : List.of("UPDATE stock SET amount = 1", "INSERT INTO names VALUES ('a')")) {
+                Connection silent = limitedToThreeSeconds();
+                run(silent, sql);
+                long start = System.nanoTime();
+                run(connection, sql);
+                assertEquals(3, (System.nanoTime() - start) / 1e9, 0.5);
+                assertFails("08006", silent, "COMMIT");
+            }
+        }));
+    }
+
+    @Test
+    void endsAWaitingStatementAtItsOwnTimeout() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+            for (String sql : List.of("UPDATE stock SET amount = 1", "INSERT INTO names VALUES ('a')")) {
+                run(connection, sql);
+                assertFails("08006", limitedToThreeSeconds(), sql);
+            }
+        }));
+    }
+
+    @Test
+    void givesEachTransactionItsOwnDeadline() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+            Connection limited = limitedToThreeSeconds();
+            for (String end : List.of("COMMIT", "rollback work;", "COMMIT")) {
+                run(limited, "UPDATE stock SET amount = 1");
+                Thread.sleep(2000);
+                run(limited, end);
+            }
+        }));
+    }
+
+    @Test
+    void sendsTheCommitThatSwitchingToAutoCommitImplies() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+            Connection limited = limitedToThreeSeconds();
+            run(limited, "INSERT INTO names VALUES ('a')");
+            Thread.sleep(4000);
+            assertThrows(SQLException.class, () -> limited.setAutoCommit(true));
+            assertEquals(0, run(connection, "DELETE FROM names"));
+        }));
+    }
+
+    @Test
+    void abortsATransactionAtAFailedStatement() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+            String insert = "INSERT INTO names VALUES ('a')";
+            run(connection, insert);
+            Savepoint savepoint = connection.setSavepoint();
+            assertFails("23505", connection, insert);
+            assertFails("25P02", connection, "DELETE FROM stock");
+            connection.rollback(savepoint);
+            assertFails("23505", connection, insert);
+            connection.commit();
+            run(connection, insert);
+            assertFails("23505", connection, insert);
+            run(DriverManager.getConnection(URL), insert);
+            connection.rollback();
         }));
     }
 
@@ -98,6 +163,20 @@ class SharedDatabaseTest {
 
     private static Path location(Class<?> type) {
         return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+    }
+
+    private static Connection limitedToThreeSeconds() throws SQLException {
+        Connection limited = DriverManager.getConnection(URL + "?options=-c%20transaction_timeout=3s");
+        limited.setAutoCommit(false);
+        return limited;
+    }
+
+    private static int run(Connection connection, String sql) throws SQLException {
+        return connection.createStatement().executeUpdate(sql);
+    }
+
+    private static void assertFails(String state, Connection connection, String sql) {
+        assertEquals(state, assertThrows(SQLException.class, () -> run(connection, sql)).getSQLState());
     }
 
     private static Scenario contending(String sql) {
