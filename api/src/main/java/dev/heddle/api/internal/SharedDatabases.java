@@ -40,10 +40,17 @@ public interface SharedDatabases {
     /** The language in which an application talks to the embedded database. */
     interface SqlDialect {
 
+        /** The comment on a translated statement that must run again if another transaction has inserted its key. */
+        String UPSERT_MARK = " /* ON CONFLICT */";
+
         /** Returns the name of the database that the application expects, unless it expects H2. */
         Optional<String> product();
 
-        /** Returns statements with the same meaning for H2. Leaves unknown syntax unchanged. */
+        /**
+         * Returns statements with the same meaning for H2. Leaves unknown syntax unchanged. Calls of {@code
+         * transaction_timestamp()} and {@code statement_timestamp()} become the variables {@code transaction_start} and
+         * {@code statement_start}, which the caller must set.
+         */
         String translate(String sql);
     }
 }

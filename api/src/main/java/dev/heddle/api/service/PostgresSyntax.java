@@ -1,15 +1,17 @@
 package dev.heddle.api.service;
 
+import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translations of the syntax that the JDBC journal needs, and that H2 lacks even in its mode for PostgreSQL. */
+/** Translations of the syntax that the journals need, and that H2 lacks even in its mode for PostgreSQL. */
 final class PostgresSyntax {
 
-    private static final String LITERAL_OR_COMMENT = "'[^']*+'|--[^\\n]*+|/\\*.*?\\*/";
+    static final String LITERAL_OR_COMMENT = "'[^']*+'|--[^\\n]*+|/\\*.*?\\*/";
     private static final Pattern CONCURRENT_INDEX = code("INDEX\\s+CONCURRENTLY\\b");
     private static final Pattern SEQUENCE_OF_COLUMN = code("pg_get_serial_sequence\\('([^']+)',\\s*'([^']+)'\\)");
     private static final Pattern TABLE =
@@ -17,14 +19,36 @@ final class PostgresSyntax {
     private static final Pattern SERIAL_COLUMN = code("([\\w\"]+)\\s+(BIG|SMALL|)SERIAL\\b");
     private static final Pattern UNIQUE_INDEX =
             code("CREATE\\s+UNIQUE\\s+INDEX\\s[^;(]*?\\bON\\s+([\\w.\"]+)\\s*(\\([\\w\"]+\\))(?=\\s*(;|$))");
+    private static final Pattern DEFINITION = Pattern.compile("\\b(create|alter)\\s");
+    private static final Pattern CLOCK = code("(transaction|statement)_timestamp\\(\\)");
+    private static final String AMOUNT = "'(\\d+) *(microsecond|millisecond|second|minute|hour|day)s?'";
+    private static final Pattern INTERVAL = code("interval\\s*" + AMOUNT);
+    private static final Pattern CAST_TO_INTERVAL = Pattern.compile("(?i)(?<!')(" + AMOUNT + ")::interval\\b");
 
     private PostgresSyntax() {}
 
     static String translate(String sql) {
         String lower = sql.toLowerCase(Locale.ROOT);
-        if (!lower.contains("serial") && !lower.contains("index")) {
-            return sql;
+        String result = lower.contains("serial") || lower.contains("index") ? definitions(sql) : sql;
+        if (lower.contains("interval")) {
+            result = replace(CAST_TO_INTERVAL.matcher(result).replaceAll("interval $1"), INTERVAL,
+                    PostgresSyntax::interval);
         }
+        // The session sets these variables only for statements that name the functions, so a table cannot use them.
+        if (lower.contains("_timestamp()") && !DEFINITION.matcher(lower).find()) {
+            result = replace(result, CLOCK, call -> "CAST(@" + call.group(2) + "_start AS TIMESTAMP WITH TIME ZONE)");
+        }
+        return lower.contains("conflict") || lower.contains("returning") ? PostgresWrites.translate(result) : result;
+    }
+
+    private static String interval(MatchResult interval) {
+        String unit = interval.group(3).toUpperCase(Locale.ROOT);
+        int decimals = Map.of("MICROSECOND", 6, "MILLISECOND", 3).getOrDefault(unit, 0);
+        return "INTERVAL '%s' %s".formatted(new BigDecimal(interval.group(2)).movePointLeft(decimals).toPlainString(),
+                decimals > 0 ? "SECOND" : unit);
+    }
+
+    private static String definitions(String sql) {
         String result = replace(sql, CONCURRENT_INDEX, index -> "INDEX");
         result = replace(result, SEQUENCE_OF_COLUMN, call -> "'" + sequence(call.group(2), call.group(3)) + "'");
         // In H2, a foreign key can refer to a unique constraint, but not to a unique index.
@@ -49,12 +73,12 @@ final class PostgresSyntax {
     }
 
     /** Returns a pattern for {@link #replace}. Its first group matches the literals and comments to skip. */
-    private static Pattern code(String regex) {
+    static Pattern code(String regex) {
         return Pattern.compile("(" + LITERAL_OR_COMMENT + ")|(?<!\\w)" + regex,
                 Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     }
 
-    private static String replace(String sql, Pattern code, Function<MatchResult, String> replacement) {
+    static String replace(String sql, Pattern code, Function<MatchResult, String> replacement) {
         return code.matcher(sql).replaceAll(
                 match -> Matcher.quoteReplacement(match.group(1) != null ? match.group() : replacement.apply(match)));
     }

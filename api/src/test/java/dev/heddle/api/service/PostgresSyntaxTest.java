@@ -14,6 +14,16 @@ class PostgresSyntaxTest {
     }
 
     @Test
+    void leavesOtherUpsertsToH2() {
+        String sql = """
+                INSERT INTO t VALUES (?, 'returning') ON CONFLICT DO NOTHING;
+                INSERT INTO t (a) VALUES (1), (2) ON CONFLICT (a) DO NOTHING;
+                INSERT INTO t (a) VALUES (1) ON CONFLICT (lower(a)) DO NOTHING;
+                INSERT INTO t (a) VALUES (1) ON CONFLICT (a) DO UPDATE SET b = excluded.b""";
+        assertEquals(sql, PostgresSyntax.translate(sql));
+    }
+
+    @Test
     void leavesLiteralsCommentsAndNamesUnchanged() {
         String sql = "CREATE TABLE t(a INT, -- a serial\n serial TEXT DEFAULT 'index concurrently'); SELECT serial";
         assertEquals(sql, PostgresSyntax.translate(sql));

@@ -36,6 +36,21 @@ public aspect JdbcCalls {
         });
     }
 
+    /** Repeats an upsert that has lost the race for its key. */
+    @Advises(value = "org.h2.command.Command", method = {"executeUpdate", "executeQuery"})
+    Object around(Object command) : this(command) && (execution(* org.h2.command.Comman*.executeUpdate(..))
+            || execution(* org.h2.command.Comman*.executeQuery(..))) {
+        for (int attempts = 1;; attempts++) {
+            try {
+                return proceed(command);
+            } catch (RuntimeException e) {
+                if (!ServiceCalls.repeatsUpsert(command, e, attempts)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Slows the busy loop in which H2 waits for another transaction. */
     @Advises(value = "org.h2.command.Command", method = "filterConcurrentUpdate", optional = true)
     after() returning : execution(* org.h2.command.Comman*.filterConcurrentUpdate(..)) {

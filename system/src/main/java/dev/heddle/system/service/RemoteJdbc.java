@@ -23,6 +23,8 @@ final class RemoteJdbc implements InvocationHandler {
             Set.of(42000, 42001, 50004, 50100, 7001, 90022, 90057, 90085, 90087);
     /** H2's codes for a missing table, column, sequence or schema. */
     private static final Set<Integer> MISSING = Set.of(42102, 42103, 42104, 42122, 90036, 90079);
+    private static final Set<String> UPDATE_METHODS =
+            Set.of("executeUpdate", "executeLargeUpdate", "addBatch", "getGeneratedKeys");
     private static final String REMEDY = "the scenario's database is H2: use SQL that H2 also knows,"
             + " or put this code behind an interface and use Scenario.standIn";
 
@@ -83,6 +85,7 @@ final class RemoteJdbc implements InvocationHandler {
             sql = given;
             arguments[0] = session.server.dialect().translate(given);
         }
+        requireTranslatable(name, sql);
         if (travels) {
             return exchange(method, arguments, sql.isEmpty() ? name : sql);
         }
@@ -90,6 +93,15 @@ final class RemoteJdbc implements InvocationHandler {
         return result instanceof Statement && method.getReturnType().isInterface()
                 ? new RemoteJdbc(session, result, proxy, sql).proxy(method.getReturnType())
                 : result;
+    }
+
+    /** Refuses the calls for which the translation of a statement would behave differently. */
+    private void requireTranslatable(String method, String sql) {
+        if (UPDATE_METHODS.contains(method) && SqlText.returnsChanges(sql)) {
+            throw Carrier.refusal("called " + method + " with RETURNING, which H2 supports only as a query", REMEDY);
+        } else if (method.equals("addBatch") && prepared.isEmpty() && SqlText.readsClock(sql)) {
+            throw Carrier.refusal("read the database's clock in a batch that is not prepared", REMEDY);
+        }
     }
 
     private static void requireStandard(Class<?> type) {

@@ -3,9 +3,12 @@ package dev.heddle.system.service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.SharedDatabases.SqlSession;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.service.SqlText.Effect;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
+import java.time.Instant;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -28,6 +31,7 @@ final class RemoteSession {
     private final ServiceContext network;
     private final TransactionTimeouts timeouts;
     private boolean inTransaction;
+    private Instant transactionStart;
     private boolean hasSavepoint;
     /** The exception that has aborted the open transaction, or null. */
     private SQLException abortCause;
@@ -45,9 +49,40 @@ final class RemoteSession {
     Object exchange(String sql, Effect effect, SqlCall call) throws Throwable {
         String command = SqlText.summary(sql);
         await("sql " + command);
-        Object result = perform(effect, call);
+        Object result = perform(effect, () -> {
+            if (SqlText.readsClock(sql)) {
+                setVariable("transaction_start", inTransaction ? transactionStart : now());
+                setVariable("statement_start", now());
+            }
+            return SqlText.returnsChanges(sql) && server.connection().getAutoCommit() ? atomically(call) : call.run();
+        });
         await("result of " + command);
         return result;
+    }
+
+    /** Returns the time of the database. H2 itself would read the clock of the calling node, which may be skewed. */
+    private static Instant now() {
+        return Instant.ofEpochSecond(0, SimulatedProcess.current().jvm().background().machine().wallNanos());
+    }
+
+    private void setVariable(String name, Instant time) throws SQLException {
+        try (PreparedStatement statement = server.connection().prepareStatement("SET @" + name + " = ?")) {
+            statement.setObject(1, time);
+            statement.execute();
+        }
+    }
+
+    /** Runs a query that writes in its own transaction. H2 would commit the changes of such a query if it failed. */
+    private Object atomically(SqlCall call) throws Throwable {
+        server.connection().setAutoCommit(false);
+        try {
+            return call.run();
+        } catch (SQLException e) {
+            server.connection().rollback();
+            throw e;
+        } finally {
+            server.connection().setAutoCommit(true);
+        }
     }
 
     /** Runs a command that has reached the database. */
@@ -97,6 +132,7 @@ final class RemoteSession {
     private void beginUnlessAutoCommit() throws SQLException {
         if (!inTransaction && !server.connection().getAutoCommit()) {
             inTransaction = true;
+            transactionStart = now();
             timeouts.start(this, server.rules().timeout());
         }
     }

@@ -27,6 +27,8 @@ import java.util.function.IntPredicate;
 public final class ServiceCalls implements ServiceContext, SharedDatabases {
 
     private static final long RETRY_NANOS = 100_000_000;
+    private static final int UPSERT_ATTEMPTS = 3;
+    private static final String DUPLICATE_KEY = "23505";
 
     private final SimulatedJvm jvm;
     /** The services that have started in this execution. */
@@ -131,6 +133,15 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     /** Runs H2's wait for a row that another transaction has locked; see {@link TransactionTimeouts#await}. */
     public static boolean awaitLock(int millis, IntPredicate wait) {
         return current() == null ? wait.test(millis) : current().timeouts.await(millis, wait);
+    }
+
+    /**
+     * Returns true if a failed command of H2 must run again. An upsert does not see a row that was committed after its
+     * start, so it tries to insert the same key. A conflict on another key fails in each attempt.
+     */
+    public static boolean repeatsUpsert(Object command, RuntimeException failure, int attempts) {
+        return attempts < UPSERT_ATTEMPTS && failure.getCause() instanceof SQLException cause
+                && DUPLICATE_KEY.equals(cause.getSQLState()) && command.toString().contains(SqlDialect.UPSERT_MARK);
     }
 
     /** Called after a node has crashed. */

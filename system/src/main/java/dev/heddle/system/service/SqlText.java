@@ -11,6 +11,8 @@ final class SqlText {
     private static final Pattern VERB = Pattern.compile("\\w+(?: \\w+(?=\\())?");
     private static final Pattern TABLE =
             Pattern.compile("\\b(from|into|update|table)\\s+(?:if (?:not )?exists )?([\\w.]+)");
+    private static final Pattern CLOCK = Pattern.compile("(?i)(transaction|statement)_timestamp\\(\\)");
+    private static final Pattern RETURNING = Pattern.compile("\\breturning\\b");
     private static final Pattern CONTROL =
             Pattern.compile("(?:^|;)\\s*(commit|rollback|savepoint)\\b([^;]*\\bto\\b)?[^;]*[;\\s]*$");
 
@@ -30,6 +32,16 @@ final class SqlText {
             return Effect.SAVEPOINT;
         }
         return control.group(2) == null ? Effect.END : Effect.BACK_TO_SAVEPOINT;
+    }
+
+    /** Returns true if a statement has a {@code RETURNING} clause. */
+    static boolean returnsChanges(String sql) {
+        return RETURNING.matcher(code(sql)).find();
+    }
+
+    /** Returns true if a statement may ask for its own time or that of its transaction. */
+    static boolean readsClock(String sql) {
+        return CLOCK.matcher(sql).find();
     }
 
     private static String code(String sql) {

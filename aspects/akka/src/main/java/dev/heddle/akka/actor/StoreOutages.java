@@ -56,6 +56,7 @@ final class StoreOutages {
     }
 
     private static boolean hasState(Throwable failure, Predicate<String> test) {
-        return CauseChain.anyMatch(failure, cause -> cause instanceof SQLException sql && test.test(sql.getSQLState()));
+        return CauseChain.anyMatch(failure,
+                cause -> cause instanceof SQLException sql && test.test(sql.getSQLState()));
     }
 }

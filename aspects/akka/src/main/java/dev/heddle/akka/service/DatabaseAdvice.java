@@ -9,7 +9,9 @@ import dev.heddle.akka.persistence.Plugins;
 import dev.heddle.akka.persistence.Queries;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.system.service.R2dbcUrls;
 import dev.heddle.system.service.ServiceCalls;
+import java.util.Map;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
@@ -88,6 +90,13 @@ public final class DatabaseAdvice {
     private static boolean pointsToDatabase(Config all, String plugin) {
         if (plugin.isEmpty()) {
             return false;
+        }
+        String factory = plugin + ".use-connection-factory";
+        if (all.hasPath(factory) && all.hasPath(all.getString(factory))) {
+            Map<String, Object> options = all.getObject(all.getString(factory)).unwrapped();
+            return ServiceCalls.hasDatabase(options.get("url") instanceof String url && !url.isBlank()
+                    ? R2dbcUrls.toJdbc(url)
+                    : R2dbcUrls.toJdbc(options::get));
         }
         String shared = plugin + ".use-shared-db";
         String pool = all.hasPath(shared) ? all.getString(shared) : "";

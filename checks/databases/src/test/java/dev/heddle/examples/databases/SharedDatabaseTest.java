@@ -1,6 +1,8 @@
 package dev.heddle.examples.databases;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +15,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
@@ -27,7 +31,8 @@ class SharedDatabaseTest {
     private static final String URL = "jdbc:postgresql://db:5432/shop";
     private static final String SCHEMA = """
             CREATE TABLE stock (amount INT); INSERT INTO stock VALUES (0);
-            CREATE TABLE names (name VARCHAR PRIMARY KEY); CREATE TABLE done (node INT PRIMARY KEY)""";
+            CREATE TABLE names (name VARCHAR PRIMARY KEY); CREATE TABLE done (node INT PRIMARY KEY);
+            CREATE TABLE counts (id INT PRIMARY KEY, name TEXT UNIQUE, n INT, data BYTEA)""";
 
     private interface Work {
         void run(Connection connection) throws Exception;
@@ -121,6 +126,42 @@ class SharedDatabaseTest {
     }
 
     @Test
+    void appliesEachOfSeveralConcurrentUpserts() {
+        Heddle.settings().seed(1).executions(4).check(() -> completing(3, connection -> {
+            int id = 0;
+            for (String action : List.of("(id) DO UPDATE SET n = counts.n + excluded.n", "(id) DO NOTHING",
+                    "(name) DO UPDATE SET n = counts.n + 1 RETURNING n", "(name) DO NOTHING RETURNING *")) {
+                id++;
+                writeSlowly(connection, "INSERT INTO counts (id, name, n) VALUES (%d, '%<d', 1) ON CONFLICT %s"
+                        .formatted(id, action), 1);
+                Thread.sleep(5000 - System.currentTimeMillis() % 5000);
+            }
+            ResultSet sum = connection.createStatement().executeQuery("SELECT SUM(n) FROM counts");
+            assertTrue(sum.next());
+            assertEquals(8, sum.getInt(1));
+        }));
+    }
+
+    @Test
+    void keepsTheMeaningOfOnConflictAndReturning() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, unused -> {
+            Connection connection = DriverManager.getConnection(URL);
+            String insert = "INSERT INTO counts AS c (id, name, data) VALUES (?, 'a, (?', ?) ON CONFLICT (id) DO ";
+            String update = insert + "UPDATE SET data = excluded.data, n = ? WHERE c.n IS NULL RETURNING data -- ?";
+            assertArrayEquals(new byte[] {-1},
+                    bytes(connection, insert + "NOTHING RETURNING data", 1, new byte[] {-1}));
+            assertArrayEquals(new byte[] {-2}, bytes(connection, update, 1, new byte[] {-2}, 7));
+            assertNull(bytes(connection, update, 1, new byte[] {-3}, 8));
+            assertFails("23505", connection,
+                    "INSERT INTO counts (id, name) VALUES (2, 'a, (?') ON CONFLICT (id) DO NOTHING");
+            assertThrows(SQLException.class,
+                    () -> bytes(connection, "INSERT INTO counts (id) VALUES (3), (1) RETURNING *"));
+            assertArrayEquals(new byte[] {-2}, bytes(connection, "DELETE FROM counts WHERE n = ? RETURNING data;", 7));
+            assertEquals(0, run(connection, "DELETE FROM counts"));
+        }));
+    }
+
+    @Test
     void endsTheRunAtAnUnsupportedStatementEvenIfItsFailureIsCaught() {
         Throwable error = assertThrows(Throwable.class, () -> Heddle.settings().executions(1).check(
                 () -> completing(1, connection -> assertThrows(SQLException.class,
@@ -173,6 +214,15 @@ class SharedDatabaseTest {
 
     private static int run(Connection connection, String sql) throws SQLException {
         return connection.createStatement().executeUpdate(sql);
+    }
+
+    private static byte[] bytes(Connection connection, String query, Object... parameters) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(query);
+        for (int i = 0; i < parameters.length; i++) {
+            statement.setObject(i + 1, parameters[i]);
+        }
+        ResultSet result = statement.executeQuery();
+        return result.next() ? result.getBytes(1) : null;
     }
 
     private static void assertFails(String state, Connection connection, String sql) {
