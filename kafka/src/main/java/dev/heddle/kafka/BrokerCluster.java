@@ -119,7 +119,7 @@ public final class BrokerCluster implements KafkaBrokers {
         return acknowledgements.of(topic);
     }
 
-    /** Reads Kafka's own topic. A key has a version, a group, a topic and a partition; a value a version and an offset. */
+    /** Reads Kafka's own topic. After a version, a key has a group, a topic and a partition, and a value an offset. */
     @Override
     public Map<Integer, Long> committedOffsets(String group, String topic) {
         Map<Integer, Long> offsets = new TreeMap<>();

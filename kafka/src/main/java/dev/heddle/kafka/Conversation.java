@@ -24,7 +24,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Follows a connection from the application to a broker, to learn of acknowledgements and to take notes for stories. */
+/** The observer of a client's connection to a broker. It records acknowledgements, and takes notes for stories. */
 final class Conversation implements Wiretap {
     private final SimulatedJvm jvm;
     private final StepNotes notes;
@@ -92,7 +92,7 @@ final class Conversation implements Wiretap {
             return;
         }
         AbstractResponse response = AbstractResponse.parseResponse(frame, asked.header);
-        note(() -> words.response(response));
+        note(() -> words.response(asked.request, response));
         note(Note.Kind.CHANGE, "partitions", () -> words.assignment(asked.request, response.data()));
         if (asked.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());

@@ -69,11 +69,7 @@ final class ProtocolWords {
                     .forEach(record -> records.add(quoted(record) + " to " + place)));
             return clause("produces ", records) + (produce.acks() < 0 ? "" : " with acks=" + produce.acks());
         } else if (request instanceof OffsetCommitRequestData commit) {
-            List<String> offsets = commit.topics().stream()
-                    .flatMap(topic -> topic.partitions().stream().flatMap(one -> offset(
-                            partition(topic.name(), topic.topicId(), one.partitionIndex()), one.committedOffset())))
-                    .toList();
-            return offsets.equals(lastCommits.put(commit.memberId(), offsets)) ? "" : clause("commits ", offsets);
+            return commit("asks to commit ", commit);
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
             return clause("adds to its transaction ", commit
                     .topics().stream().flatMap(topic -> topic.partitions().stream()
@@ -82,6 +78,15 @@ final class ProtocolWords {
                     .toList());
         }
         return request instanceof LeaveGroupRequestData leave ? "leaves the group " + leave.groupId() : "";
+    }
+
+    private String commit(String verb, OffsetCommitRequestData commit) {
+        List<String> offsets = new ArrayList<>();
+        commit.topics().forEach(topic -> topic.partitions().forEach(one -> {
+            TopicPartition place = partition(topic.name(), topic.topicId(), one.partitionIndex());
+            offset(place, one.committedOffset()).forEach(offsets::add);
+        }));
+        return offsets.equals(lastCommits.put(verb + commit.memberId(), offsets)) ? "" : clause(verb, offsets);
     }
 
     /** Returns the words for an offset, with the record before it. The first offset is not worth a word. */
@@ -97,11 +102,13 @@ final class ProtocolWords {
         return clause("gets the acknowledgement of " + broker + " for ", records);
     }
 
-    String response(AbstractResponse response) {
+    String response(ApiMessage request, AbstractResponse response) {
         List<Errors> errors =
                 response.errorCounts().keySet().stream().filter(error -> error.code() != 0).sorted().toList();
         if (response.data() instanceof FetchResponseData fetch) {
             return clause("fetches ", fetched(fetch));
+        } else if (errors.isEmpty() && request instanceof OffsetCommitRequestData commit) {
+            return commit("has committed ", commit);
         }
         return errors.isEmpty() ? "" : refusal(response.apiKey(), errors.get(0));
     }

@@ -216,6 +216,11 @@ public final class ReadStates implements States {
         return value;
     }
 
+    /** Records a value unless the property has read something else, from which the value may follow. */
+    public <T> T readIfFirst(String name, T value) {
+        return read.isEmpty() ? read(name, value) : value;
+    }
+
     /**
      * Records the result of a ready-made property, and returns true if that property holds.
      *

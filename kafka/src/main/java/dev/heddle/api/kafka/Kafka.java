@@ -242,7 +242,9 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      *     must read something that survives crashes: a stand-in, a database, or another topic.
      */
     public Processing processing(String topic, Function<States, ? extends Collection<?>> processed) {
-        return new Processing(this, topic, processed, KafkaRecord::value);
+        return new Processing(this, topic,
+                states -> ((ReadStates) states).readIfFirst("the processed records", processed.apply(states)),
+                KafkaRecord::value);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
@@ -31,6 +32,9 @@ import java.util.function.IntFunction;
 
 /** Replays candidates on a target. Opens one system for each size of the cluster, and reuses it. */
 public final class EngineExperiment implements Experiment {
+    /** The cost of starting servers, in ordinary steps. */
+    private static final int SERVER_START_STEPS = 60_000;
+
     private final IntFunction<Target> targets;
     private final Set<String> invariants;
     private final RunOptions options;
@@ -108,7 +112,7 @@ public final class EngineExperiment implements Experiment {
                 violated.violation(),
                 timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
                 timed || violated.liveness() ? List.of() : causes.after(events.size()),
-                causes.size());
+                causes.size() + (world.nodes().stream().anyMatch(Node::isServer) ? SERVER_START_STEPS : 0));
     }
 
     /** Returns the coordinator for a number of nodes, or null if the target does not support it. */

@@ -144,8 +144,10 @@ final class Deeds {
             case WRITE -> !isWorthTelling(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
             case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
-            case LOG -> note.about().matches("DEBUG|TRACE|STACK") || note.site().callee().equals("poll") ? null : with(note,
-                    note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG, "logs \"" + logged(note.text()) + '"');
+            case LOG -> note.about().matches("DEBUG|TRACE|STACK") || note.site().callee().equals("poll") ? null
+                    : with(note,
+                            note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG,
+                            "logs \"" + logged(note.text()) + '"');
             case WAIT -> !placed || note.text().isEmpty() && endsSoon(step) ? null
                     : with(note, Kind.WAIT, note.text().isEmpty() ? "waits in " + note.site().callee() : note.text());
             default -> null;

@@ -159,9 +159,10 @@ final class Relevance {
     /** Adds the steps that handle the subject of a violation such as {@code "o7" was never published}. */
     void addMentions(Violation violation) {
         QUOTED.matcher(violation.detail()).results().limit(2).forEach(quoted -> {
-            Predicate<String> names = Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate();
+            Predicate<String> names =
+                    Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate();
             for (int step = 0; step < relevance.length; step++) {
-                raise(step, sentences.of(step).weight() > 0 && names.test(sentences.of(step).text()) ? 1 : 0);
+                raise(step, sentences.of(step).weight() > 0 && names.test(sentences.of(step).text()) ? NOVEL : 0);
                 for (Note deed : sentences.of(step).deeds()) {
                     raise(step, deed.kind().compareTo(Kind.EVENT) <= 0 && names.test(deed.text()) ? IMPORTANT : 0);
                 }
