@@ -55,7 +55,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
     public Violation unmet(Cluster cluster) {
         ReadStates states = states(cluster);
         try {
-            boolean holds = property.test(states);
+            boolean holds = states.satisfies(property);
             tested |= states.tested;
             return holds ? null : states.violation(id);
         } catch (ReadStates.NodeDownException down) {

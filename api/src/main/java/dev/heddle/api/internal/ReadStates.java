@@ -30,6 +30,8 @@ public final class ReadStates implements States {
     private static final int MAX_SHOWN = 3;
     /** The number of starts in the view of a service, which runs on no node. */
     private static final int SERVICE = 0;
+    /** The states of the property that this thread is judging, or null. */
+    private static final ThreadLocal<ReadStates> JUDGED = new ThreadLocal<>();
 
     private final Cluster cluster;
     private final List<String> nodes;
@@ -114,7 +116,8 @@ public final class ReadStates implements States {
             throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
                     + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
         }
-        S state = service.state();
+        // The queries that make up the state would only repeat it.
+        S state = recordingIn(null, service::state);
         read.put(service.toString(), new ActorView(state, state, SERVICE));
         return state;
     }
@@ -219,6 +222,27 @@ public final class ReadStates implements States {
     /** Records a value unless the property has read something else, from which the value may follow. */
     public <T> T readIfFirst(String name, T value) {
         return read.isEmpty() ? read(name, value) : value;
+    }
+
+    /** Records the result of a query that a property has sent directly to a service, and returns it. */
+    public static <T> T queried(String name, T result) {
+        ReadStates states = JUDGED.get();
+        return states == null ? result : states.read(name, result);
+    }
+
+    /** Evaluates a property, and records its {@linkplain #queried queries} for the text of a violation. */
+    boolean satisfies(Predicate<States> property) {
+        return recordingIn(this, () -> property.test(this));
+    }
+
+    private static <T> T recordingIn(ReadStates states, Supplier<T> code) {
+        ReadStates outer = JUDGED.get();
+        JUDGED.set(states);
+        try {
+            return code.get();
+        } finally {
+            JUDGED.set(outer);
+        }
     }
 
     /**

@@ -41,7 +41,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
             ReadStates states =
                     new ReadStates(cluster, scenario.nodes(), history).noting(subjects).onlyBetweenHandlers();
             try {
-                boolean healthy = holds.test(states);
+                boolean healthy = states.satisfies(holds);
                 judged |= states.tested;
                 return healthy ? null : states.violation(id);
             } catch (ReadStates.NodeDownException | LockedStateException unread) {

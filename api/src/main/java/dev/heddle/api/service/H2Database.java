@@ -2,6 +2,7 @@ package dev.heddle.api.service;
 
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
+import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.internal.SharedDatabases;
 import dev.heddle.api.internal.SharedDatabases.SqlServer;
 import dev.heddle.api.internal.SharedDatabases.SqlSession;
@@ -159,7 +160,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
         if (connection == null) {
             throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
         }
-        return rows(connection, query);
+        return ReadStates.queried("the result of " + query, rows(connection, query));
     }
 
     private static List<List<Object>> rows(Connection connection, String query) {

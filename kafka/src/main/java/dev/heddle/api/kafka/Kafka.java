@@ -214,7 +214,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * transaction is committed. While a partition has no leader, the calling property is not checked.
      */
     public List<KafkaRecord> records(String topic) {
-        return running().records(topic, false);
+        return ReadStates.queried("the topic " + topic, running().records(topic, false));
     }
 
     /** Returns the values of the {@link #records} of a topic. */
@@ -227,12 +227,13 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * transaction count once its commit is acknowledged.
      */
     public List<KafkaRecord> acknowledged(String topic) {
-        return running().acknowledged(topic);
+        return ReadStates.queried("the acknowledged part of " + topic, running().acknowledged(topic));
     }
 
     /** Returns the offsets at which a consumer group would resume, by partition. Omits partitions without a commit. */
     public Map<Integer, Long> committedOffsets(String group, String topic) {
-        return running().committedOffsets(group, topic);
+        return ReadStates.queried(
+                "the committed position of " + group + " in " + topic, running().committedOffsets(group, topic));
     }
 
     /**

@@ -39,6 +39,16 @@ class SharedDatabaseTest {
     }
 
     @Test
+    void aViolationShowsTheResultOfAQuery() {
+        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings().executions(1).check(() -> {
+            var database = H2Database.at("jdbc:h2:mem:stock", "CREATE TABLE stock (items INT) AS SELECT 7");
+            return Scenario.processes(1, () -> Thread.sleep(1000)).uses(database)
+                    .always("sold-out", s -> database.rows("SELECT items FROM stock").isEmpty());
+        }));
+        assertTrue(found.getMessage().contains("the result of SELECT items FROM stock is [[7]]"), found.getMessage());
+    }
+
+    @Test
     void waitsForARowUntilItsOwnerCommitsOrCrashes() {
         Heddle.settings().seed(1).executions(40).check(() -> contending("UPDATE stock SET amount = amount + 1"));
     }
