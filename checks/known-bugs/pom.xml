@@ -42,6 +42,20 @@
       <version>${akka.version}</version>
     </dependency>
     <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-stream_${scala.binary.version}</artifactId>
+      <version>${akka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-stream-kafka_${scala.binary.version}</artifactId>
+      <version>2.0.6</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-kafka</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-story-files</artifactId>
       <scope>test</scope>
@@ -63,6 +77,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/akka-${akka.version}</outputDirectory>
               <includeGroupIds>com.typesafe.akka</includeGroupIds>
+              <excludeArtifactIds>akka-stream-kafka_${scala.binary.version}</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -127,6 +142,23 @@
                 <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-remote_${scala.binary.version}</artifactId><version>${middle.akka.version}</version></artifactItem>
                 <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-slf4j_${scala.binary.version}</artifactId><version>${middle.akka.version}</version></artifactItem>
                 <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_${scala.binary.version}</artifactId><version>${middle.akka.version}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>alpakka</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-stream-kafka_${scala.binary.version}</artifactId><version>1.1.0</version><outputDirectory>${project.build.directory}/alpakka-1.1.0</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>2.1.1</version><outputDirectory>${project.build.directory}/alpakka-1.1.0</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-stream-kafka_${scala.binary.version}</artifactId><version>2.0.5</version><outputDirectory>${project.build.directory}/alpakka-2.0.5</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>2.4.1</version><outputDirectory>${project.build.directory}/alpakka-2.0.5</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-stream-kafka_${scala.binary.version}</artifactId><version>2.0.6</version><outputDirectory>${project.build.directory}/alpakka-2.0.6</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>2.4.1</version><outputDirectory>${project.build.directory}/alpakka-2.0.6</outputDirectory></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

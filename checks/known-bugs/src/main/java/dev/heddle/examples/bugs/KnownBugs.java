@@ -117,6 +117,14 @@ public final class KnownBugs {
     }
 
     private List<Path> classPath(String version) throws IOException {
+        if (version.startsWith("alpakka")) {
+            try (Stream<Path> connector = Files.list(build.resolve(version))) {
+                Path brokers = build.resolve("../../../kafka/target/classes").normalize();
+                return Stream.of(classPath(KnownBug.NEW).stream(), connector.sorted(), Stream.of(brokers))
+                        .flatMap(entries -> entries)
+                        .toList();
+            }
+        }
         try (Stream<Path> akka = Files.list(build.resolve("akka-" + version));
                 Stream<Path> others = Files.list(build.resolve("lib"))) {
             return Stream.of(Stream.of(build.resolve("classes")), akka.sorted(), others.sorted())

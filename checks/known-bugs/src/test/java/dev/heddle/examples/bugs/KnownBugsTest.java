@@ -29,6 +29,10 @@ class KnownBugsTest {
         return KnownBug.OF_CLUSTERS;
     }
 
+    static List<KnownBug> ofAlpakka() {
+        return KnownBug.OF_ALPAKKA;
+    }
+
     @ParameterizedTest
     @MethodSource("ofActors")
     void actorBugIsFoundOnlyInTheAffectedVersion(KnownBug bug) throws IOException {
@@ -45,6 +49,14 @@ class KnownBugsTest {
         if (bug.unaffected() != null) {
             assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofAlpakka")
+    @Tag("story")
+    void rebalanceFailsOnlyWithTheAffectedVersion(KnownBug bug) throws Exception {
+        clusterHasItsSavedStory(bug);
+        assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
     }
 
     /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
