@@ -12,4 +12,11 @@
   <artifactId>heddle-story-files</artifactId>
   <name>Heddle: story files</name>
   <!-- A helper for the tests of several modules, so it is also built without the profile "checks". -->
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-runner</artifactId>
+    </dependency>
+  </dependencies>
 </project>

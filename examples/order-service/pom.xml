@@ -63,7 +63,7 @@
       <artifactId>pekko-connectors-kafka_${scala.binary.version}</artifactId>
       <version>1.1.0</version>
     </dependency>
-    <!-- The connector's own version, 3.8.0, needs a native library even without compression. -->
+    <!-- Newer than the connector's own version. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
@@ -134,4 +134,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <properties>
+        <test.tier>!story</test.tier>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -93,7 +93,7 @@ final class Conversation implements Wiretap {
         }
         AbstractResponse response = AbstractResponse.parseResponse(frame, asked.header);
         note(() -> words.response(asked.request, response));
-        note(Note.Kind.CHANGE, "partitions", () -> words.assignment(asked.request, response.data()));
+        note(Note.Kind.CHANGE, Note.ASSIGNMENT, () -> words.assignment(asked.request, response.data()));
         if (asked.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());
         } else if (asked.request instanceof EndTxnRequestData end

@@ -7,24 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepListener;
-import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.loading.TargetClassPath;
-import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.runner.ScenarioSource;
-import dev.heddle.runner.check.TestClassPath;
-import dev.heddle.storyfiles.StoryFile;
+import dev.heddle.storyfiles.SavedFinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,25 +26,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Real brokers under saved schedules. A search for these violations would take minutes. */
 @Tag("long")
 class KafkaTest {
-    /** The class loader that the tests pass on to each other. */
-    private static final Queue<TargetClassPath> SPARE = new ConcurrentLinkedQueue<>();
-
-    @AfterAll
-    static void close() {
-        SPARE.forEach(TargetClassPath::close);
-    }
-
-    private static ResolvedTarget open(Header header) {
-        return ResolvedTarget.open(new ScenarioSource(header.target(), TestClassPath.of(KafkaTest.class), SPARE),
-                header, "");
-    }
+    @AutoClose
+    private static final SavedFinds FINDS = new SavedFinds(KafkaTest.class);
 
     /** Replays a saved schedule in a scenario. A pass counts only if all of Kafka's properties had records to check. */
     private static Outcome replay(String name, String scenario, boolean withBug) throws IOException, ScheduleException {
         String text = Files.readString(Path.of("schedules", name + ".schedule")).replaceFirst("#\\w+", "#" + scenario);
         Schedule schedule =
                 ScheduleFormat.parse(withBug ? text : text.replaceFirst("bugs: .*\n", ""), name, Faults.VOCABULARY);
-        try (ResolvedTarget target = open(schedule.header());
+        try (ResolvedTarget target = FINDS.open(schedule.header());
                 Replayer replayer = new Replayer(target.target(), target.target().invariants(), schedule.header())) {
             Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
             Set<String> unchecked = replayer.coordinator().unjudged().keySet();
@@ -77,11 +60,6 @@ class KafkaTest {
     @Test
     @Tag("story")
     void aStorySpeaksOfRecordsAndRebalances() throws Exception {
-        Path file = Path.of("schedules", "repeats.schedule");
-        Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
-        try (ResolvedTarget target = open(schedule.header())) {
-            Replay replay = new Replay(schedule, false, 1, false);
-            StoryFile.check(file, replay.run(target.target(), target.invariants()).story(target).lines());
-        }
+        FINDS.tells("repeats", "fetches \"o1\"", "in a rebalance");
     }
 }

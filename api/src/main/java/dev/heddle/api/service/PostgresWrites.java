@@ -46,7 +46,7 @@ final class PostgresWrites {
                 rewrite(parts.apply("write"), UPSERT, PostgresWrites::upsert), alias(parts));
     }
 
-    /** Returns null if the statement needs the default value of a column. */
+    /** Returns an empty text if the statement needs the default value of a column. */
     private static String upsert(UnaryOperator<String> parts) {
         List<String> columns = split(parts.apply("columns"), ',').stream().map(PostgresWrites::name).toList();
         List<String> values = split(parts.apply("values"), ',');
@@ -62,7 +62,7 @@ final class PostgresWrites {
                 alias(parts), condition, parts.apply("changes"));
         if (columns.size() != values.size() || EXCLUDED.matcher(sql).results()
                 .anyMatch(column -> column.group(2) != null && !columns.contains(name(column.group(2))))) {
-            return null;
+            return "";
         }
         return PostgresSyntax.replace(sql, EXCLUDED,
                 column -> "(" + values.get(columns.indexOf(name(column.group(2)))) + ")") + SqlDialect.UPSERT_MARK;
@@ -81,8 +81,8 @@ final class PostgresWrites {
         Matcher match = pattern.matcher(outline(sql));
         String result = match.matches()
                 ? rule.apply(part -> match.start(part) < 0 ? null : sql.substring(match.start(part), match.end(part)))
-                : null;
-        return result == null ? sql : result;
+                : "";
+        return result.isEmpty() ? sql : result;
     }
 
     private static List<String> split(String sql, char separator) {

@@ -8,6 +8,9 @@ package dev.heddle.harness.log;
  * @param about the thing that the note is about, as the kind defines it, or an empty text
  */
 public record Note(Kind kind, String text, String about, Site site) {
+    /** The value that has changed if a group gives a node other partitions. */
+    public static final String ASSIGNMENT = "the assignment";
+
     /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
     public enum Kind {
         /** A message or data that is lost. */

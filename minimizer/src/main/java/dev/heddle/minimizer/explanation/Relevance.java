@@ -151,6 +151,8 @@ final class Relevance {
                 boolean rare = counts.getOrDefault(change.about(), Long.MAX_VALUE) <= FEW_CHANGES;
                 raise(step, last && (named || guilty) ? OF_WRITER : 0);
                 raise(step, change.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
+                boolean acts = node.equals(execution.step(relevance.length - 1).nodeName());
+                raise(step, change.about().equals(Note.ASSIGNMENT) ? acts ? IMPORTANT : OF_PREDECESSOR : 0);
                 raise(step, named && rare || last && guilty && quoted ? IMPORTANT : 0);
             }
         }

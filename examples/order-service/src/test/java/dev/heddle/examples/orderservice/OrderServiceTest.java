@@ -1,0 +1,26 @@
+package dev.heddle.examples.orderservice;
+
+import dev.heddle.junit.HeddleTest;
+import dev.heddle.storyfiles.SavedFinds;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("long")
+class OrderServiceTest {
+    @AutoClose
+    private static final SavedFinds FINDS = new SavedFinds(OrderServiceTest.class);
+
+    @HeddleTest(value = OrderServiceScenario.class, executions = 1)
+    void billsEachOrderOnce() {}
+
+    /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
+    @ParameterizedTest
+    @Tag("story")
+    @CsvSource({"fire-and-forget, never published", "early-commit, never processed", "random-id, processed twice",
+        "renamed-field, never published"})
+    void aMistakeHasItsStory(String bug, String verdict) throws Exception {
+        FINDS.tells(bug, verdict);
+    }
+}
