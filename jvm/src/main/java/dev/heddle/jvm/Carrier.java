@@ -71,7 +71,8 @@ public final class Carrier {
 
     /**
      * Returns the process whose files the running code uses, or null if it uses the real files, as the scenario's own
-     * functions do. So do the initializers of the runtimes that all processes share: Mockito hands the JVM a real jar.
+     * functions do. The initializers of runtimes that all processes share also use the real files, because Mockito, for
+     * example, writes a jar that the real JVM has to read.
      */
     public SimulatedProcess fileOwner() {
         if (initializers > 0) {
@@ -97,7 +98,7 @@ public final class Carrier {
         return running.process.node() == null ? running.process.drawAside() : jvm.port.random().nextLong();
     }
 
-    /** Returns 64 random bits that leave the node's generator as it is. */
+    /** Returns 64 random bits without advancing the node's generator. */
     public long drawAside() {
         return running != null && initialization == null ? running.process.drawAside() : process().statics.drawAside();
     }
@@ -190,7 +191,10 @@ public final class Carrier {
         return "Operation not permitted " + UncontrolledBehavior.REFUSED;
     }
 
-    /** Loads a class {@link #outside} of the simulation. Needs no lambda, for which the JVM would load classes. */
+    /**
+     * Loads a class {@link #outside} of the simulation. Uses no lambda, because the JVM would load further classes to
+     * link it.
+     */
     public Class<?> loadOutside(ClassLoader loader, String name) throws ClassNotFoundException {
         SimulatedJvm inside = jvm;
         SimulatedThread before = running;

@@ -121,7 +121,11 @@ final class ClassStatics {
         }
     }
 
-    /** @param index the position among the fields of the constant */
+    /**
+     * Returns the running process's cell of a field of an enum's constant.
+     *
+     * @param index the position among the fields of the constant
+     */
     Object cell(Enum<?> constant, int index) {
         return use()[firstOfConstant[constant.ordinal()] + index];
     }
@@ -194,7 +198,11 @@ final class ClassStatics {
         }
     }
 
-    /** @param carrier null outside of a simulation */
+    /**
+     * Runs the initializer, unless the values have become constants meanwhile. Returns the cells.
+     *
+     * @param carrier null outside of a simulation
+     */
     private Object[] initialize(StaticState state, Carrier carrier) {
         if (differs) {
             return runInitializer(state, carrier);
@@ -212,8 +220,8 @@ final class ClassStatics {
     }
 
     /**
-     * Returns false if the values are constants by now. If two runs overlap, each keeps its own values, because its
-     * process may already have seen them.
+     * Counts a run of the initializer, and returns false if the values are constants by now. If two runs overlap, each
+     * keeps its own values, because its process may already have seen them.
      */
     private synchronized boolean beginUndecidedRun() {
         if (++undecidedRuns > 1 && constantCells == null) {
@@ -296,7 +304,10 @@ final class ClassStatics {
                         .mapToObj(i -> own.initial[i]).toArray(), own);
     }
 
-    /** Returns true if a node's own JVM has created a plain object. As a constant, it would be a lock of all nodes. */
+    /**
+     * Returns true if a node with its own static state has created a plain {@code Object}, which is usually a lock.
+     * Sharing it as a constant would make all nodes contend for one lock.
+     */
     private static boolean hasLockOfNode(Initialization own) {
         return own.state.defined != null && !own.state.shared
                 && Stream.of(own.initial).anyMatch(value -> value != null && value.getClass() == Object.class);

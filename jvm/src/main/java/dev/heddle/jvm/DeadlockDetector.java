@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds threads that wait for each other, and pools whose threads all wait for work that needs one of them. */
+/**
+ * The detector of threads that wait for each other, and of pools whose threads all wait for work that needs one of
+ * them.
+ */
 final class DeadlockDetector {
     private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /**

@@ -8,15 +8,15 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The right to run an initializer whose values may turn out to be constants. All simulations must get the same
- * constants, so only one of them has this right at a time. It covers all classes of a loader, because two simulations
- * could otherwise wait for each other in initializers that form a cycle.
+ * The reentrant lock for running an initializer whose values may turn out to be constants. All simulations must get the
+ * same constants, so only one of them holds the lock at a time. The lock covers all classes of a loader, because two
+ * simulations could otherwise wait for each other in initializers that form a cycle.
  */
 final class FirstUse {
     private static final Map<ClassLoader, FirstUse> ALL = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
-     * The time without progress after which a user goes on without the right. The owner may be waiting for a real lock
+     * The time without progress after which a user goes on without this lock. The owner may be waiting for a real lock
      * that this user holds, such as that of a class which the JVM is initializing.
      */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -30,7 +30,7 @@ final class FirstUse {
         return ALL.computeIfAbsent(loader, unknown -> new FirstUse());
     }
 
-    /** Waits until no other user is in such an initializer. Returns true if the user has got the right. */
+    /** Waits until no other user is in such an initializer. Returns true if the user has got the lock. */
     boolean begin(Object user) {
         while (!tryBegin(user)) {
             if (WallClock.nanos() - lastProgressNanos > PATIENCE_NANOS) {

@@ -110,7 +110,10 @@ final class Frames {
         });
     }
 
-    /** Returns the line of the branch that is being noted, or an empty text if its method only handles a value. */
+    /**
+     * Returns the line of the branch that is being noted, or an empty text if the branch is in a constructor, a getter
+     * or a method such as {@code equals}.
+     */
     static String placeOfBranch() {
         return WALKER.walk(frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).findFirst())
                 .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0
@@ -120,7 +123,10 @@ final class Frames {
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
     }
 
-    /** Returns the name by which the application knows a method. The handlers of a monitor cannot have that name. */
+    /**
+     * Returns the name by which the application knows a method. The replacements of {@code wait} and {@code notify}
+     * have other names, because the methods of {@code Object} are final.
+     */
     private static String calleeOf(StackTraceElement frame) {
         return frame.getClassName().equals(WaitCalls.class.getName())
                 ? frame.getMethodName().replace("await", "Object.wait").replace("signal", "Object.notify")

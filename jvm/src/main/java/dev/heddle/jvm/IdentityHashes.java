@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 
 /**
- * Makes identity hashes, and so the order of a {@link HashSet}, follow from the seed.
+ * The source of identity hashes that follow from the seed, so that the order of a {@link HashSet} does too.
  *
  * <p>HotSpot draws an object's hash when the hash is first needed, and keeps it in the object's header. This class
  * writes its own hash into the header just before that happens. All code then sees the same value for the object,
@@ -127,7 +127,11 @@ public final class IdentityHashes {
         return SHIFT > 0 && (header & (LOCK_BITS | HASH_BITS << SHIFT)) == UNLOCKED;
     }
 
-    /** @param always true if the identity hash is needed even if the class overrides {@code hashCode} */
+    /**
+     * Gives an object the next hash of the running process.
+     *
+     * @param always true if the identity hash is needed even if the class overrides {@code hashCode}
+     */
     private static void assignNext(Object object, boolean always) {
         if (object instanceof Enum<?> constant) {
             assign(object, Mix64.mix(constant.name().hashCode()));

@@ -86,7 +86,11 @@ public final class Instructions {
         return ClassStatics.of(constant.getDeclaringClass()).cell(constant, index);
     }
 
-    /** @param type the interface that declares the field, or a type that inherits it */
+    /**
+     * Returns the running process's cell of a field of an interface.
+     *
+     * @param type the interface that declares the field, or a type that inherits it
+     */
     public static Object interfaceCell(Class<?> type, String name) throws NoSuchFieldException {
         return ReflectiveAccess.cell(type.getField(name), null);
     }

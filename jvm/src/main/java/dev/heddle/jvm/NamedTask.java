@@ -44,7 +44,10 @@ public class NamedTask extends Task {
         return text;
     }
 
-    /** The first step of a thread of the application. Only its type tells it from the start of an actor. */
+    /**
+     * The first step of a thread of the application. It needs its own class, because the start of an actor has the same
+     * text.
+     */
     public static final class ThreadStart extends NamedTask {
         ThreadStart(Endpoint thread) {
             super(thread, "start", false);

@@ -98,12 +98,16 @@ public final class Pool implements Executor {
     public void execute(Runnable task) {
         Objects.requireNonNull(task, "task");
         SimulatedThread caller = SimulatedThread.current();
-        // A task is not named after a thread, which would seem to run it.
+        // A task is not named after the thread that submits it, because that thread would seem to run the task.
         boolean own = caller != null && caller.process == process && !caller.isApplicationThread();
         execute(own ? caller.owner() : process.node().endpoint(), task, false);
     }
 
-    /** @param internal true for a library's own task; see {@link Pending#isInternal} */
+    /**
+     * Adds a task of an actor or a node.
+     *
+     * @param internal true for a library's own task; see {@link Pending#isInternal}
+     */
     public void execute(Endpoint owner, Runnable task, boolean internal) {
         process.jvm.becomesConcurrent();
         Task pending = new Submitted(owner, internal);

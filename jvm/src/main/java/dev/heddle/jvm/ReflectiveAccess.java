@@ -17,7 +17,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Leads reflection, handles and {@code Unsafe} to the cells of {@linkplain Variable variables}. */
+/**
+ * The interceptions that redirect reflection, handles and {@code Unsafe} to the cells of {@linkplain Variable
+ * variables}.
+ */
 public final class ReflectiveAccess {
     private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";
     private static final String ATOMIC = "java.util.concurrent.atomic.Atomic";
@@ -202,7 +205,10 @@ public final class ReflectiveAccess {
         beforeAtomicAccess(owner, name);
     }
 
-    /** Allows fields that are not volatile, because libraries that measure objects ask for the offsets of all. */
+    /**
+     * Refuses the offset of a volatile field of an enum's constant. Allows other fields, because libraries that measure
+     * objects ask for the offsets of all fields.
+     */
     @Intercept.BeforeCall(value = "sun.misc.Unsafe.objectFieldOffset", by = Intercept.Callers.CODE_UNDER_TEST)
     public static void beforeOffset(Object unsafe, Field field) {
         if (Modifier.isVolatile(field.getModifiers())) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Preempts running code at its operations on memory, and reports data races.
+ * The detector of data races, which also preempts running code at its operations on memory.
  *
  * <p>A race needs a witness: one thread stands preempted before its access, while another reaches a conflicting access.
  * Nothing can order the two, so this class need not know how a library synchronizes (Sen, PLDI 2008).
@@ -138,13 +138,17 @@ final class SharedAccesses {
         }
     }
 
-    /** A task has the name of the actor that submitted it, but runs independently of that actor. */
+    /**
+     * Returns the actor, thread or task that makes an access. A task has the name of the actor that submitted it, but
+     * counts separately because it runs independently of that actor.
+     */
     private Object user(SimulatedThread thread) {
         return jvm.port.handled() instanceof Pool.Submitted task ? task : thread.owner();
     }
 
     private void reach(SimulatedThread thread, Sharing sharing, Access access, String place) {
-        // After a check of contested memory comes the act that relies on it.
+        // The operation after a conflicting access is also worth a preemption: it may be the second half of a
+        // check-then-act.
         Sharing aim = thread == lastInConflict ? Sharing.CONFLICTING : sharing;
         lastInConflict = sharing == Sharing.CONFLICTING ? thread : null;
         if (preemptions.reach(thread.owner(), place, aim, () -> Frames.canBePreempted(thread))) {

@@ -189,7 +189,10 @@ public final class SimulatedProcess {
         return onExit != null;
     }
 
-    /** Returns true if other processes may still appear. A test has none, and goes on after a refusal. */
+    /**
+     * Returns true if other processes may still appear. Returns false for the process of a test, which is recognized by
+     * its {@linkplain #onRefusal handler of refusals}.
+     */
     public boolean hasPeers() {
         return environment != null && onRefusal == null;
     }
@@ -332,7 +335,7 @@ public final class SimulatedProcess {
         return node == null ? jvm.port.nowNanos() : node.monotonicNanos(jvm.port.nowNanos()) + ticks;
     }
 
-    /** Returns 64 random bits that are the same in every execution. They leave the node's generator as it is. */
+    /** Returns 64 random bits that are the same in every execution. Does not advance the node's generator. */
     long drawAside() {
         return Mix64.mix(++draws);
     }
@@ -352,7 +355,7 @@ public final class SimulatedProcess {
         resources.clear();
     }
 
-    /** Has exceptions that end a thread printed to a stream, as the JVM prints them to standard error. */
+    /** Sets the stream to which uncaught exceptions are printed, in place of the JVM's standard error. */
     public void printsErrorsTo(PrintStream stream) {
         errorStream = stream;
     }

@@ -262,7 +262,11 @@ public final class SimulatedThread {
         return refuse(what, remedy, false);
     }
 
-    /** @param exceedsLimit see {@link UncontrolledBehavior#exceedsLimit} */
+    /**
+     * Reports uncontrolled behavior, and returns the error to throw.
+     *
+     * @param exceedsLimit see {@link UncontrolledBehavior#exceedsLimit}
+     */
     Error refuse(String what, String remedy, boolean exceedsLimit) {
         Endpoint culprit = owner != null ? owner : process.jvm.port.running();
         if (process.isAlive() && (culprit == null || culprit.node().up())) {
@@ -292,7 +296,7 @@ public final class SimulatedThread {
         });
     }
 
-    /** Begins code that is not preempted, and whose accesses are no races. Returns the action that ends it. */
+    /** Begins code that is not preempted, and whose accesses do not count as races. Returns the action that ends it. */
     public Runnable withoutPreemption() {
         atomic++;
         return () -> atomic--;

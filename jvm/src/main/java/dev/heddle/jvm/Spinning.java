@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Charges a thread virtual time for the rounds of a loop, so that a loop which waits for the clock or for another
- * thread ends by itself. The charges are at most ten times what the operations take on a real machine, apart from
- * the first pauses of {@link #giveWay}.
+ * The detector of busy waiting. It charges a thread virtual time for the rounds of a loop, so that a loop which waits
+ * for the clock or for another thread ends by itself. The charges are at most ten times what the operations take on a
+ * real machine, apart from the first pauses of {@link #giveWay}.
  */
 final class Spinning {
     /** The cost of an operation by which a loop may be looking for a change, and that of reading a clock. */
@@ -25,7 +25,7 @@ final class Spinning {
 
     /** The shortest pause of threads that hand work to each other. */
     private static final long HANDOFF_NANOS = 1_000;
-    /** Such a pause grows by this fraction whenever no work has arrived during it. */
+    /** Such a pause grows by its length divided by this number whenever no work has arrived during it. */
     private static final int HANDOFF_GROWTH = 16;
     /** The number of places above which a loop works rather than waits. */
     private static final int LONGEST_WAITING_LOOP = 10;
@@ -126,8 +126,8 @@ final class Spinning {
     }
 
     /**
-     * Charges a thread that says that it waits. Its first {@link #PRECISION} calls all pause, so that other threads run
-     * at once.
+     * Charges a thread that calls {@code yield} or {@code onSpinWait}. Its first {@link #PRECISION} calls all pause, so
+     * that other threads run at once.
      */
     void giveWay(int nanos) {
         if (!canPause()) {

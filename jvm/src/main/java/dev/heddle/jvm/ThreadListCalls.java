@@ -131,7 +131,10 @@ public final class ThreadListCalls {
         return ids.length == 0 ? null : ids;
     }
 
-    /** Returns no times and sizes. The real ones would differ between runs, and belong to other threads. */
+    /**
+     * Reports CPU time and allocated bytes as unknown. The real values would differ between runs, and belong to other
+     * threads.
+     */
     @Intercept.Body({BEAN + "getThreadCpuTime?", BEAN + "getThreadUserTime?", BEAN + "getThreadAllocatedBytes?"})
     public static long usage(Object bean, long id) {
         return UNKNOWN;

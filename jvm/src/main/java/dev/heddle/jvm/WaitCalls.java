@@ -18,7 +18,11 @@ public final class WaitCalls {
 
     private WaitCalls() {}
 
-    /** @param time a deadline in milliseconds if it is absolute, otherwise nanoseconds or 0 for no limit */
+    /**
+     * Parks a simulated thread in virtual time, and any other thread in real time.
+     *
+     * @param time a deadline in milliseconds if it is absolute, otherwise nanoseconds or 0 for no limit
+     */
     @Intercept.Call(value = "jdk.internal.misc.Unsafe.park", by = Intercept.Callers.JDK)
     public static void park(Object unsafe, boolean absolute, long time) {
         SimulatedThread thread = SimulatedThread.current();

@@ -4,8 +4,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Names the classes in which a piece of advice applies. Only these classes are woven. If their library is on the class
- * path and the advice does not apply, the class path is refused, because the simulation would be incomplete.
+ * The classes in which a piece of advice applies. Only these classes are woven. If their library is on the class path
+ * and the advice does not apply, the class path is refused, because the simulation would be incomplete.
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Advises {

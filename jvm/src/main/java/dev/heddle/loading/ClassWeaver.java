@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Prepares the classes under test: weaves the few that the aspects advise, and rewrites all for the simulated JVM.
- * Records which other classes are looked up for each class. Thread-safe.
+ * The preparation of the classes under test. It weaves the few that the aspects advise, and rewrites all for the
+ * simulated JVM. Records which other classes are looked up for each class. Thread-safe.
  */
 final class ClassWeaver {
     private final Aspects aspects;
@@ -106,7 +106,10 @@ final class ClassWeaver {
         return new WovenClass(name, dependencies, fingerprints.of(dependencies), results);
     }
 
-    /** Uses a new rewriter, because a rewriter remembers its conclusions and would not look their classes up again. */
+    /**
+     * Rewrites a class with a new rewriter, because a rewriter remembers its conclusions and would not look their
+     * classes up again.
+     */
     private byte[] rewrite(String name, Object source, byte[] bytes, Set<String> lookedUp) {
         try {
             return new ClassRewriter(Agent.HANDLERS, classes.reportingTo(lookedUp::add)).rewrite(bytes);

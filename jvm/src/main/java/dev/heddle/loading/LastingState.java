@@ -4,7 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
 
-/** Recognizes static state that does not begin anew in each execution, and so could leak into another scenario. */
+/** A check for static state that does not begin anew in each execution, and so could leak into another scenario. */
 final class LastingState {
     private LastingState() {}
 

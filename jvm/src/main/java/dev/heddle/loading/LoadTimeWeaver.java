@@ -98,7 +98,7 @@ public final class LoadTimeWeaver extends WeavingAdaptor implements BiFunction<S
         }
     }
 
-    /** Turns the weaver's warnings and errors into exceptions, and ignores other messages. */
+    /** A handler that turns the weaver's warnings and errors into exceptions, and ignores other messages. */
     private static final class ThrowingHandler implements IMessageHandler {
 
         @Override

@@ -129,7 +129,10 @@ final class LoadedCode implements CodeUnderTest {
         }
     }
 
-    /** Includes the neighbours of the classes that have run, so that an actor which never started shows too. */
+    /**
+     * Returns the analysis of all classes in the packages that have run, so that an actor which never started shows
+     * too.
+     */
     private LineAnalysis analysis() {
         Map<String, boolean[]> ran = new HashMap<>();
         application.forEach(type -> ran.put(nameOf(type), BranchProbes.of(type)));

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Builds the message for a missing scenario class, with the most similar scenario of the class path. */
+/** The message for a missing scenario class, with the most similar scenario of the class path. */
 final class NearestNames {
     private static final String SCENARIO = ")Ldev/heddle/api/Scenario;";
 

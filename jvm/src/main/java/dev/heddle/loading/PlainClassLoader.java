@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Loads a class path as the plain runtime would, without any rewriting. Of Heddle's classes, only those that run the
- * test frameworks link to the class path.
+ * A loader that loads a class path as the plain runtime would, without any rewriting. Of Heddle's classes, only those
+ * that run the test frameworks link to the class path.
  */
 public final class PlainClassLoader extends URLClassLoader {
     static {

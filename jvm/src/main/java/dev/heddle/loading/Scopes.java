@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Decides how far each class of a class path is rewritten. Thread-safe. */
+/** The {@link Scope} of each class of a class path, which decides how far the class is rewritten. Thread-safe. */
 final class Scopes {
 
     private static final String API = "dev/heddle/api/";
@@ -59,12 +59,15 @@ final class Scopes {
     /** Returns the part of a class's package that names its organization or project, such as {@code com/example}. */
     private static String root(String name) {
         List<String> parts = List.of(name.split("/"));
-        // A first part of more than three letters is no top-level domain.
+        // A first part of more than three letters is not a top-level domain.
         int length = SpecialCase.SHARED_DOMAIN.appliesTo(name) ? 3 : parts.get(0).length() > 3 ? 1 : 2;
         return String.join("/", parts.subList(0, Math.min(length, parts.size() - 1)));
     }
 
-    /** Returns true or false if the name of a class decides that it belongs to the application or not. */
+    /**
+     * Returns true if the package of a class belongs to the application, false if it is excluded, and empty if the
+     * class's jar or folder has to decide.
+     */
     Optional<Boolean> byPackage(String name) {
         if (server) {
             return Optional.of(false);
@@ -81,7 +84,7 @@ final class Scopes {
         return library + " " + hasLoggingBackend;
     }
 
-    /** @param name the name of a class, with slashes */
+    /** Returns the scope of a class that is named with slashes. */
     Scope of(String name) {
         if (name.startsWith("java/")) {
             return Scope.JDK;
@@ -98,8 +101,8 @@ final class Scopes {
     }
 
     /**
-     * Returns the scope of a class that is no runtime's. The application consists of all folders, of the jars that use
-     * the actor library or Heddle, and of the classes that belong to it {@link #byPackage}.
+     * Returns the scope of a class that is not part of a runtime. The application consists of all folders, of the jars
+     * that use the actor library or Heddle, and of the classes that belong to it {@link #byPackage}.
      */
     private Scope ofClassPath(String name) {
         ClassPathEntry entry = classPath.find(name + ".class");

@@ -42,9 +42,15 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private final Scopes scopes;
     private final Map<String, Scope> scopesByName = new ConcurrentHashMap<>();
     private final TargetClasses classes;
-    /** The loader of the classes that all processes share. An optional part of the API may be the scenario's. */
+    /**
+     * The loader of the classes that all processes share. For a program, it is the scenario's loader, because only that
+     * loader may have the optional parts of the API, such as Kafka.
+     */
     private final ClassLoader shared;
-    /** The loader of all that the class path lacks. In a test, the parent has libraries that a program must not see. */
+    /**
+     * The loader of the classes that the class path lacks. A program falls back only to the JDK, because in a test the
+     * parent has libraries that the program must not see.
+     */
     private final ClassLoader fallback;
     final LoadedCode code;
     final Path cache;

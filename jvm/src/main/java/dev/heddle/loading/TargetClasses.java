@@ -51,7 +51,10 @@ final class TargetClasses {
     /** The checksum of all that weaving depends on, other than classes. */
     private final long settings;
     private final Map<Long, ClassArchive> archives = new ConcurrentHashMap<>();
-    /** The classes that weaving has generated for the classes found so far, which alone refer to them. */
+    /**
+     * The helper classes that weaving has generated. Only a woven class refers to its helpers, so they are added here
+     * before they are needed.
+     */
     private final Map<String, byte[]> generated = new ConcurrentHashMap<>();
 
     /**
@@ -102,7 +105,11 @@ final class TargetClasses {
         return new Definition(null, woven(name, PARENT, () -> weaver.prepare(name, "Heddle's jar", bytes)));
     }
 
-    /** @param source the checksum of the jar or folder that holds the class */
+    /**
+     * Returns the bytes of a class from its archive, or weaves and stores them.
+     *
+     * @param source the checksum of the jar or folder that holds the class
+     */
     private byte[] woven(String name, long source, Supplier<WovenClass> weave) {
         ClassArchive archive = archive(source);
         WovenClass woven = archive.find(name, stored -> stored.fingerprint() == fingerprints.of(stored.dependencies()));

@@ -90,7 +90,11 @@ enum FrameworkHook {
         this.runsTests = runsTests;
     }
 
-    /** @param argument the method's argument, or its receiver if it has none */
+    /**
+     * Records the tests that a call of the method runs or filters.
+     *
+     * @param argument the method's argument, or its receiver if it has none
+     */
     abstract void collect(Object receiver, Object argument, SelectedTests tests) throws Throwable;
 
     /** Turns the parameters that a build tool has given to JUnit into system properties, which JUnit also reads. */

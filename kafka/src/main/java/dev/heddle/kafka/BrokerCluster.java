@@ -80,7 +80,7 @@ public final class BrokerCluster implements KafkaBrokers {
         return topicNames.get(topic);
     }
 
-    /** Includes the metadata of brokers that are down, since topics outlive them. */
+    /** Returns the metadata of all brokers, including those that are down, since topics outlive them. */
     private Stream<MetadataCache> known() {
         return Stream.of(processes).filter(Objects::nonNull).map(BrokerProcess::metadata);
     }
@@ -119,7 +119,10 @@ public final class BrokerCluster implements KafkaBrokers {
         return acknowledgements.of(topic);
     }
 
-    /** Reads Kafka's own topic. After a version, a key has a group, a topic and a partition, and a value an offset. */
+    /**
+     * Reads the offsets from Kafka's internal topic. A key consists of a version, a group, a topic and a partition. A
+     * value begins with a version and the offset.
+     */
     @Override
     public Map<Integer, Long> committedOffsets(String group, String topic) {
         Map<Integer, Long> offsets = new TreeMap<>();

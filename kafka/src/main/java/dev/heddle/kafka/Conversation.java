@@ -36,7 +36,7 @@ final class Conversation implements Wiretap {
 
     private record Asked(RequestHeader header, ApiMessage request) {}
 
-    /** Splits a stream into frames, each of which follows its length. */
+    /** A reader that splits a stream into length-prefixed frames. */
     private static final class FrameReader {
         private final Consumer<ByteBuffer> frames;
         private ByteBuffer rest = ByteBuffer.allocate(0);
@@ -75,7 +75,7 @@ final class Conversation implements Wiretap {
 
     private void request(ByteBuffer frame) {
         short key = frame.getShort(0);
-        // A client asks for the versions in a version that the broker may not know.
+        // ApiVersions is not parsed, because a client may send it in a newer format than the broker knows.
         if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id
                 || notes.areWanted() && key != ApiKeys.API_VERSIONS.id) {
             RequestHeader header = RequestHeader.parse(frame);

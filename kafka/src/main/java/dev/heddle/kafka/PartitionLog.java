@@ -102,7 +102,11 @@ final class PartitionLog {
         return leader == null ? "none" : leader.name();
     }
 
-    /** @param withOpen true to include the records of open transactions */
+    /**
+     * Returns the records in the order of their offsets. Throws if the partition has no leader.
+     *
+     * @param withOpen true to include the records of open transactions
+     */
     List<KafkaRecord> records(boolean withOpen) {
         if (leader == null) {
             throw new ReadStates.NodeDownException(List.of(), name + " has no leader");

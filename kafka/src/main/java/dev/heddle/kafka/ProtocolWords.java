@@ -32,7 +32,10 @@ import org.apache.kafka.common.record.Records;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/** Puts a client's requests to one broker, and their responses, into clauses. Routine traffic gets an empty text. */
+/**
+ * The clauses of stories for a client's requests to one broker, and for their responses. Routine traffic gets an empty
+ * text.
+ */
 final class ProtocolWords {
     private static final int MAX_ITEMS = 4;
 
@@ -89,7 +92,7 @@ final class ProtocolWords {
         return offsets.equals(lastCommits.put(verb + commit.memberId(), offsets)) ? "" : clause(verb, offsets);
     }
 
-    /** Returns the words for an offset, with the record before it. The first offset is not worth a word. */
+    /** Returns the words for an offset, with the record before it. Returns nothing for offset 0. */
     private Stream<String> offset(TopicPartition place, long offset) {
         String after = topics.apply(place.topic()).stream()
                 .filter(record -> record.partition() == place.partition() && record.offset() < offset)

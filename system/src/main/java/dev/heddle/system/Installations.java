@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Prepares the class paths of a scenario's processes. */
+/** The class paths of a scenario's processes. */
 final class Installations {
     private final DefinedScenario scenario;
     private final Addresses addresses;

@@ -52,7 +52,7 @@ final class ScenarioTarget implements Target {
         return invariants(false).toList();
     }
 
-    /** Includes the invariants that the scenario skips, so that users can still select them. */
+    /** Returns the optional invariants and those that the scenario skips, so that users can still select them. */
     @Override
     public List<Invariant> optionalInvariants() {
         return Stream.concat(definition.optional.stream(), invariants(true)).toList();

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates targets from a user's method that returns a {@link Scenario}.
+ * A factory of targets from a user's method that returns a {@link Scenario}.
  *
  * <p>Each failure of the scenario is an {@link IllegalArgumentException} with a message of one line.
  */

@@ -6,7 +6,7 @@ import dev.heddle.api.internal.RandomDraws;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.strategy.Workload;
 
-/** Adapts a scenario's commands to the engine. */
+/** A scenario's commands as a workload of the engine. */
 record ScenarioWorkload(Commands commands) implements Workload {
     @Override
     public String next(int count, Rng rng) {

@@ -26,7 +26,10 @@ public aspect ConfigCalls {
         return ConfigCache.get(loader, name, compute);
     }
 
-    /** Each actor system checks all its settings against the defaults, although most of them are the defaults. */
+    /**
+     * Skips the check of an object against itself. Each actor system checks all its settings against the defaults,
+     * although most of them are the defaults.
+     */
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "checkValidObject", optional = true)
     void around(Object reference, Object value) :
             execution(void com.typesafe.config.impl.SimpleConfig.checkValidObject(..)) && args(*, reference, value, *) {
@@ -42,7 +45,10 @@ public aspect ConfigCalls {
 
     private transient int Hashed.hash;
 
-    /** Listing the settings in a part of a configuration hashes everything below that part, which never changes. */
+    /**
+     * Caches the hash code. Listing the settings in a part of a configuration hashes everything below that part, which
+     * never changes.
+     */
     @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "hashCode", optional = true)
     int around(Hashed part) : execution(int com.typesafe.config.impl.SimpleConfigObject.hashCode()) && this(part) {
         if (part.hash == 0) {
@@ -51,7 +57,10 @@ public aspect ConfigCalls {
         return part.hash;
     }
 
-    /** Each actor system also merges its settings with the defaults, which they contain already. */
+    /**
+     * Skips the merge of an object with itself. Each actor system merges its settings with the defaults, which they
+     * contain already.
+     */
     @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "mergedWithObject", optional = true)
     Object around(ConfigObject own, Object fallback) :
             execution(* com.typesafe.config.impl.SimpleConfigObject.mergedWithObject(..)) && this(own)

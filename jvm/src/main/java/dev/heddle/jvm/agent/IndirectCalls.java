@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Applies {@link Intercept.Call} and {@link Intercept.BeforeCall} to calls by reflection and through method handles,
- * which have no call site that could be rewritten.
+ * The interceptions that apply {@link Intercept.Call} and {@link Intercept.BeforeCall} to calls by reflection and
+ * through method handles, which have no call site that could be rewritten.
  */
 public final class IndirectCalls {
     private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";
@@ -67,7 +67,7 @@ public final class IndirectCalls {
         return intercepted(lookup.unreflect(method), method);
     }
 
-    /** Returns null if the class has no such public method, in which case it is not intercepted. */
+    /** Returns a public method, or null if there is none. Methods that are not public are never intercepted. */
     private static Method publicMethod(Class<?> owner, String name, MethodType type) {
         try {
             return owner.getMethod(name, type.parameterArray());

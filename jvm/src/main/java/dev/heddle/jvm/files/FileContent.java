@@ -119,7 +119,10 @@ final class FileContent {
         return memory;
     }
 
-    /** Moves a range of the file into native memory. Earlier mappings go stale if it is other memory than before. */
+    /**
+     * Moves a range of the file into native memory. Earlier mappings go stale if the file was mapped into different
+     * memory before.
+     */
     void map(MappedMemory into, long position, long length, boolean writable) {
         if (into != memory) {
             unmap();
@@ -148,7 +151,7 @@ final class FileContent {
 
     // ---- durability ----
 
-    /** Makes the disk have what reads see. */
+    /** Writes all changed pages and the size to the disk. */
     void force() {
         if (smallestSize < storedSize) {
             stored.tailMap(smallestSize / PAGE_BYTES, false).clear();
@@ -202,7 +205,7 @@ final class FileContent {
             byte[] page = page(number).clone();
             for (int offset = 0; offset < PAGE_BYTES; offset += SECTOR_BYTES) {
                 long start = number * PAGE_BYTES + offset;
-                // The sector in which the appended bytes begin was written if these have survived.
+                // The sector in which the appended bytes begin was written if any appended bytes have survived.
                 boolean hasAppended = newSize > overwritten && start + SECTOR_BYTES > overwritten;
                 if (start < overwritten && !hasAppended && rng.chance(0.5)) {
                     System.arraycopy(stored.getOrDefault(number, ZEROS), offset, page, offset,

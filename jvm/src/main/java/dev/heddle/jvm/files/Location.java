@@ -78,7 +78,7 @@ public record Location(Directory directory, String name, Inode inode) {
         Errno.EACCES.raiseIf(!directory.allows(Inode.WRITE));
     }
 
-    /** Notes a deed for the story. The form has a {@code %s} for the path. */
+    /** Notes an action for the story. The text has a {@code %s} for the path. */
     void note(String form) {
         StepNotes notes = StepNotes.current();
         if (notes != null) {

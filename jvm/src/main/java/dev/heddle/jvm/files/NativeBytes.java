@@ -20,7 +20,7 @@ public final class NativeBytes {
         return buffer.limit(length);
     }
 
-    /** Returns the bytes of a string of C, without the final zero. */
+    /** Returns the bytes of a C string, without the final zero. */
     public static byte[] string(long address) {
         ByteBuffer memory = at(address, Integer.MAX_VALUE);
         int length = 0;

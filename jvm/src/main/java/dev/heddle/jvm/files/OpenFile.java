@@ -53,7 +53,7 @@ public final class OpenFile {
         return into.position() == before && into.hasRemaining() ? -1 : into.position() - before;
     }
 
-    /** Writes at the file's own position, and advances it. Returns the number of bytes, which are all. */
+    /** Writes all remaining bytes at the file's own position, and advances it. Returns the number of bytes. */
     public int write(ByteBuffer from) throws ErrnoException {
         int count = write(position, from);
         position = options.contains(StandardOpenOption.APPEND) ? size() : position + count;

@@ -50,7 +50,10 @@ final class RealFiles {
         });
     }
 
-    /** Returns a new inode for a real folder. The temporary folder, which others fill, is listed as empty. */
+    /**
+     * Returns a new inode for a real folder. The temporary folder is listed as empty, because other programs keep
+     * changing it.
+     */
     Directory directory(Path path) {
         Directory directory = shown(new Directory(this), path, 0755);
         directory.listed = path.equals(TEMPORARY);

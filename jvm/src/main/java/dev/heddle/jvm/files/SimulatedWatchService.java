@@ -15,8 +15,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 
 /** A watch service that reports changes at once, like that of Linux. */
@@ -100,7 +98,11 @@ public final class SimulatedWatchService implements WatchService {
             keys.add(this);
         }
 
-        /** @param name the name of an entry, or a dot if the directory itself was deleted */
+        /**
+         * Queues the event for a change.
+         *
+         * @param name the name of an entry, or a dot if the directory itself was deleted
+         */
         private void changed(WatchEvent.Kind<Path> kind, String name) {
             if (name.equals(".")) {
                 cancel();

@@ -8,8 +8,8 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Keeps simulated archives out of the JDK's caches of open archives. A later process would otherwise get a descriptor
- * that has been closed, or the file of another machine.
+ * The interceptions that keep simulated archives out of the JDK's caches of open archives. A later process would
+ * otherwise get a descriptor that has been closed, or the file of another machine.
  */
 public final class ArchiveCalls {
     private static final long FILE = Memory.offset(Unix.type("java.util.zip.ZipFile$Source$Key"), "file");

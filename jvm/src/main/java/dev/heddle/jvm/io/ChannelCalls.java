@@ -118,7 +118,11 @@ public final class ChannelCalls {
 
     // ---- position and size ----
 
-    /** @param position negative to leave the position as it is */
+    /**
+     * Sets and returns the position of a file.
+     *
+     * @param position negative to leave the position as it is
+     */
     @Intercept.Native(value = OLD + "seek0" + NEW + "seek0", when = "isSimulated")
     public static long seek(FileDescriptor descriptor, long position) throws IOException {
         OpenFile file = Unix.transfer(() -> file(descriptor));
@@ -147,7 +151,10 @@ public final class ChannelCalls {
         return Descriptors.isDevice(Descriptors.number(descriptor));
     }
 
-    /** Returns the alignment that direct I/O needs. Such writes are not durable either until they are forced. */
+    /**
+     * Returns the alignment that direct I/O needs. Like other writes, direct writes are not durable until they are
+     * forced.
+     */
     @Intercept.Native(value = OLD + "setDirect0" + NEW + "setDirect0", when = "isSimulated")
     public static int useDirectIo() {
         return 4096;

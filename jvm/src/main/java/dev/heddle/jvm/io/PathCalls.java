@@ -51,7 +51,11 @@ public final class PathCalls {
         return Descriptors.isSimulated(descriptor);
     }
 
-    /** @param directory the descriptor of the directory at which a relative path begins, or a negative number */
+    /**
+     * Returns the location of a path.
+     *
+     * @param directory the descriptor of the directory at which a relative path begins, or a negative number
+     */
     static Location locate(int directory, long path, boolean follow) throws ErrnoException {
         Directory base = isSimulated(directory) ? Descriptors.file(directory).location().asDirectory() : null;
         return Descriptors.files().locate(base, Unix.text(path), follow);
@@ -124,7 +128,11 @@ public final class PathCalls {
         return ChannelCalls.UNSUPPORTED_CASE;
     }
 
-    /** @param source may be the real descriptor of a jar */
+    /**
+     * Copies the remaining bytes of a file.
+     *
+     * @param source may be the real descriptor of a jar
+     */
     @Intercept.Native(value = {"sun.nio.fs.UnixCopyFile.transfer?", "sun.nio.fs.UnixFileSystem.bufferedCopy0?"},
             when = "isSimulated")
     public static void copy(int target, int source) throws Exception {

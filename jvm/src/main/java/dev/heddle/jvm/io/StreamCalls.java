@@ -71,7 +71,11 @@ public final class StreamCalls {
         return Descriptors.number(descriptor(stream));
     }
 
-    /** @param stream a stream, a {@link RandomAccessFile} or a {@link FileDescriptor} */
+    /**
+     * Returns true if an open file is simulated.
+     *
+     * @param stream a stream, a {@link RandomAccessFile} or a {@link FileDescriptor}
+     */
     public static boolean isSimulated(Object stream) {
         return Descriptors.isSimulated(number(stream));
     }

@@ -17,7 +17,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives a process watch services for its own files. */
+/** The interceptions that give a process watch services for its own files. */
 public final class WatchCalls {
     private WatchCalls() {}
 

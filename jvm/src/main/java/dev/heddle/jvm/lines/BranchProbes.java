@@ -102,7 +102,10 @@ public final class BranchProbes implements Opcodes {
         }
     }
 
-    /** Begins each method with the store of its flags. Their lookup is added later, when their number is known. */
+    /**
+     * The strategy that begins each method with the store of its flags. Their lookup is added later, when their number
+     * is known.
+     */
     private static final class Lookups implements IProbeArrayStrategy {
 
         int count;

@@ -41,7 +41,7 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Turns the flags of {@link BranchProbes} into the coverage of source files. */
+/** The analysis that turns the flags of {@link BranchProbes} into the coverage of source files. */
 public final class LineAnalysis {
 
     /** The names and the results of the methods that handle messages or requests. */
@@ -79,7 +79,11 @@ public final class LineAnalysis {
         return bytes.toByteArray();
     }
 
-    /** @param texts returns the lines of a file, given the name of one of its classes and its own path */
+    /**
+     * Returns the coverage of each source file, sorted by path.
+     *
+     * @param texts returns the lines of a file, given the name of one of its classes and its own path
+     */
     public List<SourceFile> sources(BiFunction<String, String, List<String>> texts) {
         CoverageBuilder coverage = new CoverageBuilder();
         Analyzer analyzer = new Analyzer(data, coverage);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Finds source files in the places where builds keep them. */
+/** The search for source files in the places where builds keep them. */
 public final class SourceLookup {
 
     /** The number of folders between a module and its classes, as in Gradle's {@code build/classes/java/main}. */

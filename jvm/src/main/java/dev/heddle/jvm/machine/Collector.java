@@ -30,7 +30,11 @@ final class Collector implements SimulatedProcess.Resource {
         Runnable cleaner;
     }
 
-    /** @param cleaner runs when the object has been collected; may be null */
+    /**
+     * Keeps an object alive until the process asks for a collection.
+     *
+     * @param cleaner runs when the object has been collected; may be null
+     */
     void watch(Object object, Runnable cleaner) {
         Watched one = new Watched();
         one.object = object;

@@ -5,7 +5,6 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
-import dev.heddle.jvm.WaitCalls;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
@@ -20,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class CollectorCalls {
     private CollectorCalls() {}
 
-    /** Holds a cleaner that is never used, so that processes need no real threads for theirs. */
+    /** The holder of the one cleaner that all processes get, because each new cleaner would start a real thread. */
     private static final class Idle {
         static final Cleaner CLEANER = Cleaner.create();
     }
@@ -100,7 +99,11 @@ public final class CollectorCalls {
         return remove(queue, 0);
     }
 
-    /** @param millis 0 for no limit */
+    /**
+     * Waits for a reference in virtual time.
+     *
+     * @param millis 0 for no limit
+     */
     @Intercept.Call(value = "java.lang.ref.ReferenceQueue.remove", by = Intercept.Callers.CODE_UNDER_TEST)
     public static Reference<?> remove(ReferenceQueue<?> queue, long millis) throws InterruptedException {
         if (!ThreadCalls.runsNode()) {

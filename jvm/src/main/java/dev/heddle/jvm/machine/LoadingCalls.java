@@ -42,7 +42,7 @@ public final class LoadingCalls {
                 : Carrier.current().loadOutside(loader, name);
     }
 
-    /** Has the classes of a loader rewritten if the application has created that loader. */
+    /** Registers a loader for the rewriting of its classes if the application has created that loader. */
     static void watch(ClassLoader loader) {
         ClassLoader known = Carrier.current().process().loader();
         while (known != null && known != loader) {

@@ -63,7 +63,10 @@ public final class LoggingCalls {
         return Logger.getGlobal();
     }
 
-    /** Uses the private constructor, because the others ask for the manager, which in turn asks for this logger. */
+    /**
+     * Creates a global logger with the private constructor, because the others ask for the manager, which in turn asks
+     * for this logger.
+     */
     private static Logger newGlobalLogger() {
         return SimulatedJvm.outside(() -> {
             try {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
-/** Refuses native code, unless the system property {@value #ALLOWED} names its library. */
+/** The interceptions that refuse native code, unless the system property {@value #ALLOWED} names its library. */
 public final class NativeLibraries {
     /** Parts of the file names of libraries that only compute, separated by commas. */
     private static final String ALLOWED = "heddle.allowNative";

@@ -77,7 +77,8 @@ public final class SocketCalls {
     public static InetAddress localHost() {
         Carrier.current().dependsOnProcess();
         SimulatedProcess process = SimulatedProcess.current();
-        // A test may mean a real server on its own host, and ports of loopback are checked for that.
+        // A test gets the loopback address, so that a connection to a real server on its own host is recognized and
+        // reported.
         return process.hasPeers() && !Carrier.current().runsSharedInitializer()
                 ? TcpNetwork.addressOf(process.node())
                 : InetAddress.getLoopbackAddress();

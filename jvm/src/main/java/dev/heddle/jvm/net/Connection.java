@@ -315,7 +315,7 @@ public final class Connection {
         }
     }
 
-    /** Ends this end without a word, as a loss of power does. It answers later segments with a reset. */
+    /** Closes this end without telling the peer, as a loss of power does. It answers later segments with a reset. */
     void vanish() {
         if (peerNode == null || peerNode == node) {
             abort();

@@ -48,8 +48,8 @@ interface Selectable extends Channel {
     }
 
     /**
-     * Throws if the channel is closed. In blocking mode, waits until a condition holds, and closes the channel if the
-     * thread is interrupted. Returns false if the time is over first.
+     * Waits until a condition holds, if the channel is in blocking mode. Closes the channel if the thread is
+     * interrupted, and throws if the channel is closed. Returns false if the time is over first.
      *
      * @param timeoutMillis 0 for no timeout
      */

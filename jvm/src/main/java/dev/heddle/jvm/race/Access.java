@@ -25,7 +25,11 @@ public sealed interface Access {
     /** Returns the operation in words. */
     String action();
 
-    /** @param name the declaring class with slashes, a dot, and the name of a field that is not volatile */
+    /**
+     * An access to a field.
+     *
+     * @param name the declaring class with slashes, a dot, and the name of a field that is not volatile
+     */
     record OfField(Object target, String name, boolean writes) implements Access {
 
         @Override

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Turns the application's accesses to memory into notes, by which a story traces a value back to its writer. */
+/** The notes about the application's accesses to memory, by which a story traces a value back to its writer. */
 public final class AccessNotes {
     private static final int MAX_PER_STEP = 5_000;
     /** The number of recently used objects that are told apart for each variable. */
@@ -25,7 +25,10 @@ public final class AccessNotes {
 
     private final StepNotes notes;
     private final LongSupplier steps;
-    /** Lists, because asking for an identity hash would change the execution. */
+    /**
+     * The recently used objects of each variable. They are kept in lists, because asking for an identity hash would
+     * change the execution.
+     */
     private final Map<String, List<Numbered>> objects = new HashMap<>();
     private final Set<String> noted = new HashSet<>();
     /** The places of the branches of each class, as far as they have been reached. */
@@ -68,7 +71,11 @@ public final class AccessNotes {
         return calls < MAX_PER_STEP && ++calls > 0;
     }
 
-    /** @param place finds the place of the branch, which is slow */
+    /**
+     * Notes that the step has reached a branch.
+     *
+     * @param place finds the place of the branch, which is slow
+     */
     public void branch(boolean[] flags, int probe, Supplier<String> place) {
         String[] places = branches.computeIfAbsent(flags, any -> new String[flags.length]);
         places[probe] = Objects.requireNonNullElseGet(places[probe], place);
@@ -130,7 +137,7 @@ public final class AccessNotes {
                 .orElse((writes ? "sets " : "reads ") + name);
     }
 
-    /** Returns the value of a field, or null if it is unknown. The value null is returned as its class. */
+    /** Returns the value of a field, or null if it is unknown. Returns {@code Void.class} if the field holds null. */
     private static Object valueOf(Access.OfField access) {
         Class<?> type = access.target() == null || access.target() instanceof Enum ? null : access.target().getClass();
         while (type != null && !access.name().startsWith(type.getName().replace('.', '/') + ".")) {

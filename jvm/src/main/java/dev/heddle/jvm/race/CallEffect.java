@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The effect of a call on an object that is not thread-safe. In doubt it is the milder one, to avoid false alarms. */
+/**
+ * The effect of a call on an object that is not thread-safe. In case of doubt, the milder effect is assumed, to avoid
+ * false alarms.
+ */
 public enum CallEffect {
 
     /** The method may not touch the contents at all, or may take a lock first. */
@@ -69,7 +72,10 @@ public enum CallEffect {
         }
     }
 
-    /** Tells a change of the structure from a call that finds its work done, such as the removal of an absent key. */
+    /**
+     * Returns the effect of a method that adds or removes. A call that has nothing to do, such as the removal of an
+     * absent key, only reads.
+     */
     private static CallEffect ofMutator(Object receiver, String method, Object argument)
             throws ReflectiveOperationException {
         Boolean present = KEYED.contains(method) ? contains(receiver, method, argument) : null;
@@ -84,7 +90,10 @@ public enum CallEffect {
         return !present ? CHANGES : REPLACING.contains(method) ? UPDATES : READS;
     }
 
-    /** Returns null unless the receiver has keys, or the method looks for its argument. */
+    /**
+     * Returns true if the receiver contains the argument. Returns null if that does not affect the call, as when adding
+     * to a list.
+     */
     private static Boolean contains(Object receiver, String method, Object argument)
             throws ReflectiveOperationException {
         String type = receiver.getClass().getName();

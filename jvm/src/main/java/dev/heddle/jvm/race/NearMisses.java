@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Learns which variables several actors, tasks or threads touch, and at which places their accesses conflict. A
+ * The variables that several actors, tasks or threads have touched, and the places at which their accesses conflict. A
  * variable is a field, or all objects of a class.
  */
 public final class NearMisses {

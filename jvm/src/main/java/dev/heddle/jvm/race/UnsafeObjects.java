@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Recognizes the objects of Java's and Scala's libraries that are not thread-safe, and remembers their origins. */
+/** The objects of Java's and Scala's libraries that are not thread-safe, and the places of their creation. */
 public final class UnsafeObjects {
 
     private static final Pattern CONTAINER = Pattern.compile("java\\.lang\\.StringBuilder|java\\.util\\.(ArrayList"
@@ -29,13 +29,16 @@ public final class UnsafeObjects {
             + ")\\$(?!.*Entry$).+"
             + "|scala\\.collection\\.mutable\\.(ArrayBufferView|CheckedIndexedSeqView\\$CheckedIterator)");
     private static final Pattern BACKING = Pattern.compile("this\\$0|\\$outer|map|m|c|i|root|underlying|(.*\\$)?self");
-    /** Stand for the offset of that field in a class that is no view. */
+    /** The values of {@link #offsets} for classes that are not views. */
     private static final long UNSAFE_ITSELF = -1;
     private static final long OTHER = -2;
     /** The number of the first and of the latest objects of each place whose origin is kept. */
     private static final int KEPT = 64;
 
-    /** By the names of classes, because the first use of a class's identity hash may change an execution. */
+    /**
+     * The offset of each view's backing field. The keys are the names of classes, because the first use of a class's
+     * identity hash may change an execution.
+     */
     private final Map<String, Long> offsets = new HashMap<>();
     private final Map<String, List<WeakReference<Object>>> created = new HashMap<>();
     private final Function<Supplier<Long>, Long> outside;

@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Intercepts the calls and reads in a method, and makes its locks known to the simulation. */
+/** The rewriting that intercepts the calls and reads in a method, and makes its locks known to the simulation. */
 final class CallSites implements Opcodes {
     private final Handlers handlers;
     private final Classes classes;

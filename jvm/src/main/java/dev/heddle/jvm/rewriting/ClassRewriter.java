@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Rewrites the classes under test, each as far as its {@link Scope} requires. Thread-safe. */
+/** The rewriter of the classes under test. It changes each class as far as its {@link Scope} requires. Thread-safe. */
 public final class ClassRewriter implements Opcodes {
     /** The number of instructions within which the handler of a {@code synchronized} block releases its lock. */
     private static final int RELEASE_DISTANCE = 4;
@@ -95,7 +95,11 @@ public final class ClassRewriter implements Opcodes {
         }
     }
 
-    /** @param reduced the detail of the methods that were too large, by their names and descriptors */
+    /**
+     * Makes one attempt to rewrite a class.
+     *
+     * @param reduced the detail of the methods that were too large, by their names and descriptors
+     */
     private byte[] rewrite(byte[] bytes, Map<String, Detail> reduced, Detail others) {
         ClassNode type = Code.read(bytes, ClassReader.EXPAND_FRAMES);
         if ((type.version & 0xFFFF) < V1_5) {

@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Builds and inserts sequences of instructions. */
+/** Utilities that build and insert sequences of instructions. */
 final class Code implements Opcodes {
     private static final Type OBJECT = Type.getType(Object.class);
     /** The position of the minor and the major version in a class file. */

@@ -20,14 +20,15 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * Lets each process construct the constants of an enum for itself, although the constants keep their identity.
+ * The rewriting that lets each process construct the constants of an enum for itself, although the constants keep their
+ * identity.
  *
  * <p>The constants are allocated once. Each constructor gets a copy that is an ordinary method, and the enum's
- * initializer calls these copies on the existing objects. The fields of the constants belong to a process, like
- * the enum's static fields. An enum that consists only of literals is left as it is.
+ * initializer calls these copies on the existing objects. The fields of the constants belong to a process, like the
+ * enum's static fields. An enum that consists only of literals is left as it is.
  */
 public final class EnumConstants implements Opcodes {
-    /** Returns the class of each constant: {@code Class[] ()}. */
+    /** The name of the generated method that returns the class of each constant: {@code Class[] ()}. */
     public static final String CLASSES = "heddle$constantClasses";
 
     /** The copies of the constructors. */

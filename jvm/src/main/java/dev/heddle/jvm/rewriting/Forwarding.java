@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Generates classes whose methods only pass on their arguments. */
+/** The generator of classes whose methods only pass on their arguments. */
 public final class Forwarding implements Opcodes {
     private static final String OBJECT = "java/lang/Object";
     /** The class through which the JDK reaches the handlers, whose class loader it cannot see. */

@@ -14,7 +14,7 @@ public final class Handlers {
     /** The flags of an access to a field. */
     public static final int WRITES = 1;
     public static final int VOLATILE = 2;
-    /** Stands for the name of a method if a collection is the argument of a call that reads it. */
+    /** The text that replaces the name of a method if a collection is the argument of a call that reads it. */
     public static final String READS_ALL = "";
 
     /** The handlers that have no {@link Intercept} annotation, and are found by their names. */

@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 
-/** Rewrites the classes of the JDK in the running JVM. Threads outside of a simulation notice no difference. */
+/** The rewriter of the JDK's classes in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The packages in which calls and locks are intercepted. */
     private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks",

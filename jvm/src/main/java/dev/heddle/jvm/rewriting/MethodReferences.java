@@ -18,7 +18,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Turns method references such as {@code System::nanoTime} into lambdas, so that there is a call to intercept. */
+/**
+ * The rewriting that turns method references such as {@code System::nanoTime} into lambdas, so that there is a call to
+ * intercept.
+ */
 final class MethodReferences implements Opcodes {
     /** The position of the method among the arguments of the JDK's {@code LambdaMetafactory}. */
     private static final int IMPLEMENTATION = 1;
@@ -28,7 +31,11 @@ final class MethodReferences implements Opcodes {
 
     private MethodReferences() {}
 
-    /** @param isIntercepted gets the method, and true if the reference may be serializable */
+    /**
+     * Replaces the intercepted method references of a class by lambdas.
+     *
+     * @param isIntercepted gets the method, and true if the reference may be serializable
+     */
     static void expand(ClassNode type, BiPredicate<Handle, Boolean> isIntercepted) {
         for (MethodNode method : List.copyOf(type.methods)) {
             for (AbstractInsnNode instruction : method.instructions) {

@@ -22,8 +22,8 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Guards the calls that the JDK makes to its native methods; see {@link Intercept.Native}. A call {@code m(x)} becomes
- * {@code guard(x) ? handler(x) : m(x)}.
+ * The rewriting that guards the calls that the JDK makes to its native methods; see {@link Intercept.Native}. A call
+ * {@code m(x)} becomes {@code guard(x) ? handler(x) : m(x)}.
  */
 final class NativeCalls implements Opcodes {
     private final CallSites callSites;
@@ -88,7 +88,7 @@ final class NativeCalls implements Opcodes {
         return code;
     }
 
-    /** Follows the types of the local variables and of the stack through a method. */
+    /** A visitor that follows the types of the local variables and of the stack through a method. */
     private static final class FrameTracker extends AnalyzerAdapter {
         private final Map<Label, LabelNode> nodes = new HashMap<>();
 

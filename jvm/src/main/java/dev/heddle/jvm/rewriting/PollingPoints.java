@@ -12,7 +12,7 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Marks the places at which a method may be waiting in a loop. */
+/** The rewriting that marks the places at which a method may be waiting in a loop. */
 final class PollingPoints implements Opcodes {
 
     private static final Set<String> POLLED =

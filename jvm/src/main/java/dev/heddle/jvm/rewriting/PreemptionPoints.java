@@ -23,8 +23,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Marks the places at which one method can be preempted: locks, sends, operations of concurrent classes, and accesses
- * to fields, arrays, collections and other mutable objects.
+ * The rewriting that marks the places at which one method can be preempted: locks, sends, operations of concurrent
+ * classes, and accesses to fields, arrays, collections and other mutable objects.
  */
 final class PreemptionPoints implements Opcodes {
 
@@ -135,7 +135,10 @@ final class PreemptionPoints implements Opcodes {
         return allocations.pop() && !concatenates && isMutable(call.owner);
     }
 
-    /** In loops, marks arrays only on lines such as {@code counts[i]++}, so that computations keep their speed. */
+    /**
+     * Returns the code to insert before an instruction. In loops, marks arrays only on lines such as {@code
+     * counts[i]++}, so that computations keep their speed.
+     */
     private InsnList before(AbstractInsnNode instruction, boolean inLoop) {
         if (instruction instanceof FieldInsnNode field) {
             return beforeField(field);
@@ -221,7 +224,11 @@ final class PreemptionPoints implements Opcodes {
         return own != null ? isMutable(own.superName) : MUTABLE.matcher(name).matches() && !name.endsWith("$");
     }
 
-    /** @param values the types on the stack, beginning with the object that is used */
+    /**
+     * Returns the code that reports a call to a mutable object.
+     *
+     * @param values the types on the stack, beginning with the object that is used
+     */
     private InsnList use(String owner, String name, List<Type> values) {
         InsnList use = call(Handlers.Fixed.USE, new LdcInsnNode(owner), new LdcInsnNode(name));
         boolean hasKey = values.size() > 1 && values.get(1).getSort() == Type.OBJECT;

@@ -23,7 +23,8 @@ import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Gives each process its own values of a class's variables: its static fields, and the fields of an enum's constants.
+ * The rewriting that gives each process its own values of a class's variables: its static fields, and the fields of an
+ * enum's constants.
  *
  * <p>Each variable gets a getter and a setter, which use a cell of the running process, and all accesses become calls
  * of these. The class's initializer becomes an ordinary method, which runs when a process first uses the class.
@@ -33,7 +34,10 @@ public final class StaticFields implements Opcodes {
     public static final String GENERATED_PREFIX = "heddle$";
     /** The class's former initializer: {@code void ()}. */
     public static final String INITIALIZE = GENERATED_PREFIX + "initialize";
-    /** Returns "ACCESS KIND NAME;" for each variable, with the first letter of its descriptor: {@code String ()}. */
+    /**
+     * The name of the generated method {@code String ()} that returns "ACCESS KIND NAME;" for each variable. The kind
+     * is the first letter of the variable's descriptor.
+     */
     public static final String LAYOUT = GENERATED_PREFIX + "layout";
     /** The beginnings of the names of a variable's static accessors. The name of the variable follows. */
     public static final String GETTER = GENERATED_PREFIX + "get$";

@@ -1,2 +1,2 @@
-/** Rewrites the bytecode of the JDK and of the code under test, so that it calls the simulation. */
+/** The rewriting of the JDK and of the code under test, so that their bytecode calls the simulation. */
 package dev.heddle.jvm.rewriting;

@@ -35,7 +35,11 @@ public interface KafkaBrokers {
     /** Returns the name of the leader of each partition of a topic, or {@code none}. */
     List<String> leaders(String topic);
 
-    /** Implements {@link Kafka#records}, which leaves out the records of open transactions. */
+    /**
+     * Implements {@link Kafka#records}.
+     *
+     * @param withOpen true to include the records of open transactions
+     */
     List<KafkaRecord> records(String topic, boolean withOpen);
 
     /** Implements {@link Kafka#acknowledged}. */

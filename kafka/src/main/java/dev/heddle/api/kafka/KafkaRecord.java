@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are no printable text appear as
+ * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are not printable text appear as
  * {@code <binary>} and their hexadecimal digits.
  */
 public record KafkaRecord(String topic, int partition, long offset, String key, String value) {

@@ -32,7 +32,7 @@ public final class Processing {
         this.identity = identity;
     }
 
-    /** Returns a copy that compares the processed things with another part of each record than its whole value. */
+    /** Returns a copy that identifies each record by a function, such as its key, instead of by its value. */
     public Processing identifiedBy(Function<KafkaRecord, ?> id) {
         return new Processing(kafka, topic, processed, id);
     }
@@ -40,8 +40,8 @@ public final class Processing {
     /**
      * Returns {@code TOPIC-all-processed}: after all faults have ended, each acknowledged record has been processed.
      *
-     * @param within the virtual time for that. A group notices a crash only after its {@code session.timeout.ms}, 45
-     *     seconds by default, so allow two minutes or more.
+     * @param within the virtual time that the consumers need to catch up. A group notices a crash only after its {@code
+     *     session.timeout.ms}, 45 seconds by default, so allow two minutes or more.
      */
     public Property atLeastOnce(Duration within) {
         return RecordCheck.eventually(topic + "-all-processed", within, states -> !kafka.acknowledged(topic).isEmpty(),

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Turns a search for a wrong record into a property. A property that has seen no record counts as not checked. */
+/**
+ * The factory of properties that search for a wrong record. A property that has seen no record counts as not checked.
+ */
 final class RecordCheck {
     private RecordCheck() {}
 
@@ -39,7 +41,11 @@ final class RecordCheck {
         }
     }
 
-    /** @param wrong returns the text of the violation, if the property does not hold yet */
+    /**
+     * Returns a property that must hold some time after all faults have ended.
+     *
+     * @param wrong returns the text of the violation, if the property does not hold yet
+     */
     static Property eventually(
             String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<String>> wrong) {
         return DefinedProperty.within(within, scenario -> new OfRecords(GeneralInvariants.eventually(id,
@@ -48,7 +54,11 @@ final class RecordCheck {
                         false))));
     }
 
-    /** @param wrong returns the text of a violation; it is called only if the processed values have changed */
+    /**
+     * Returns a property that must hold after each step.
+     *
+     * @param wrong returns the text of a violation; it is called only if the processed values have changed
+     */
     static Property always(String id, Function<States, ? extends Collection<?>> processed,
             Predicate<List<?>> hasRecords, Function<List<?>, Optional<String>> wrong) {
         return (DefinedProperty) scenario -> new OfRecords(new StateProperty(id, scenario, () -> new Predicate<>() {

@@ -141,7 +141,7 @@ public final class ClusterView implements ProcessView {
         return clauses.collect(Collectors.joining(", "));
     }
 
-    /** @param member a text such as {@code n1 Up unreachable} */
+    /** Returns the node's name in a text such as {@code n1 Up unreachable}. */
     private static String nameOf(String member) {
         return member.split(" ")[0];
     }

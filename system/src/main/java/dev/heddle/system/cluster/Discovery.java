@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Lets the nodes of a cluster without seed nodes find each other, as Akka's Cluster Bootstrap does. */
+/** The service by which the nodes of a cluster without seed nodes find each other, like Akka's Cluster Bootstrap. */
 final class Discovery {
     private static final long DISCOVERY_SECONDS = 1;
     /** The time after which a node that could not join looks for others again. */

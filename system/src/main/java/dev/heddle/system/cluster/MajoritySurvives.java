@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority} promises.
+ * The invariant that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority}
+ * promises.
  *
  * <p>A majority is healthy if none of its nodes has failed or been slow, all links between them have always worked, and
  * each other node was always reached by all of them or by none. The resolver may remove nodes that only some others

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that no two nodes of a data center run the same singleton or entity at the same time.
+ * The invariant that no two nodes of a data center run the same singleton or entity at the same time.
  *
  * @param prefix the beginning of the names that are compared
  */

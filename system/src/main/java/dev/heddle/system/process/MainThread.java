@@ -52,7 +52,7 @@ final class MainThread {
         host.process().startMain(this::run);
     }
 
-    /** Returns the receiver of commands that a launcher has chosen, or null. */
+    /** Runs the start-up code. Returns the receiver of commands that a launcher has chosen, or null. */
     private Object startApplication() throws Exception {
         ProcessSettings settings = scenario.process(node.index());
         settings.properties.forEach(System::setProperty);
@@ -103,7 +103,8 @@ final class MainThread {
             ended = true;
         }
         boolean idle = !host.resident.isActive() && !host.process().hasThreads();
-        // Code that has waited for anything is a job that has done its work.
+        // An immediate end is a mistake in the scenario. If time has passed, the process is a batch job that has done
+        // its work.
         if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.identicalNodes) {
             throw HookError.wrong("the application on " + node.name(), "has ended at once; start its actor system or a"
                     + " thread that is no daemon" + recentOutput(port, "; "));

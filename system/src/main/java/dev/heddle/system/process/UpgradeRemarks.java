@@ -6,7 +6,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
 
-/** Lets the result of a search name the stages of an upgrade that no execution has reached. */
+/** The remarks by which the result of a search names the stages of an upgrade that no execution has reached. */
 record UpgradeRemarks(World world, Definition scenario) {
     private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
     private static final String NOT_COMPLETED =

@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.concurrent.CompletionException;
 
 /**
- * The way from a node to its session in the database, and the state of that session's transaction. The way breaks if a
- * message is lost, or a transaction is too old.
+ * The connection from a node to its session in the database, and the state of that session's transaction. The
+ * connection breaks if a message is lost, or a transaction is too old.
  */
 final class RemoteSession {
 

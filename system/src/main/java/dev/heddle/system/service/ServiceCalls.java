@@ -108,7 +108,8 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
         session.dialect().product().ifPresent(
                 product -> calls.jvm.port().remark(new Remark(Remark.Topic.REPLACED, product + " (by H2)")));
         RemoteSession remote = new RemoteSession(session, calls, calls.jvm.port(), calls.timeouts);
-        // An observer could not wake the threads that wait for the session's locks.
+        // The session ends in the background process, because an observer could not wake the threads that wait for the
+        // session's locks.
         calls.onCrash(() -> calls.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
         return RemoteJdbc.of(remote);
     }

@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
 /**
- * The deadlines of open transactions. A timer would belong to a node and pause with it. So each session enforces all
- * deadlines whenever it could notice a lock: before a command, and while it waits for another transaction.
+ * The deadlines of open transactions. They cannot be timers, because a timer belongs to a node and pauses with it.
+ * Instead, each session enforces all deadlines whenever it could notice a lock: before a command, and while it waits
+ * for another transaction.
  */
 final class TransactionTimeouts {
     private final Port port;
@@ -20,7 +21,11 @@ final class TransactionTimeouts {
         this.port = port;
     }
 
-    /** @param timeout zero for no limit */
+    /**
+     * Sets the deadline of a transaction that has just begun.
+     *
+     * @param timeout zero for no limit
+     */
     void start(RemoteSession session, Duration timeout) {
         if (!timeout.isZero()) {
             deadlineNanos.put(session, port.nowNanos() + timeout.toNanos());

@@ -96,7 +96,7 @@ public aspect Acting {
         ActorAdvice.threw(cell, thrown);
     }
 
-    /** If its journal fails or rejects an event, a persistent actor only logs the cause. */
+    /** Reports a journal that fails or rejects an event, because a persistent actor only logs the cause. */
     @Advises(value = "akka.persistence.Eventsourced*",
             method = {"onRecoveryFailure", "onPersistFailure", "onPersistRejected"})
     before(Throwable cause) :
@@ -106,7 +106,7 @@ public aspect Acting {
         ActorAdvice.journalFailed(cause);
     }
 
-    /** Typed supervision catches exceptions before the cell does. */
+    /** Reports the exceptions that typed supervision catches, because the cell never sees them. */
     @Advises(value = "akka.actor.typed.internal.AbstractSupervisor", method = "log")
     before(Throwable thrown) :
             execution(void akka.actor.typed..AbstractSupervisor.log(*, Throwable, ..)) && args(*, thrown, ..) {

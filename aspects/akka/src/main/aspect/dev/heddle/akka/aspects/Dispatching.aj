@@ -57,7 +57,9 @@ public aspect Dispatching {
         }
     }
 
-    /** A top-level actor keeps its first messages in a temporary cell, until its guardian has started it. */
+    /**
+     * Notes the first messages of a top-level actor, which wait in a temporary cell, until its guardian has started it.
+     */
     @Advises(value = "akka.actor.UnstartedCell", method = "sendMessage")
     before(UnstartedCell receiver, Envelope envelope) :
             execution(void UnstartedCell.sendMessage(Envelope)) && this(receiver) && args(envelope) {

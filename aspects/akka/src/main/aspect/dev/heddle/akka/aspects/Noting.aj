@@ -33,7 +33,7 @@ public aspect Noting {
         StoryAdvice.does("stops");
     }
 
-    /** A stage asks its strategy for a level each time that it is about to drop an element. */
+    /** Notes an overflow. A stage asks its strategy for a level each time that it is about to drop an element. */
     @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
     before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {
         StoryAdvice.overflows(strategy);

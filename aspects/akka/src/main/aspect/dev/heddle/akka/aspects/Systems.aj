@@ -64,7 +64,7 @@ public aspect Systems {
         return proceed(supervisor, child) || SharedAdvice.endsNode(supervisor, child);
     }
 
-    /** The systems of a scenario log to the record of the execution, so they need no loggers. */
+    /** Starts no loggers in a scenario, whose systems log to the record of the execution. */
     @Advises(value = "akka.actor.LocalActorRefProvider", method = "startDefaultLoggers")
     void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
         if (!ActorHost.runsScenario()) {

@@ -157,7 +157,10 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called before a typed context checks its caller. It throws then, but a future would swallow the exception. */
+    /**
+     * Called before a typed context checks its caller. Akka throws an exception for a wrong caller, but a future would
+     * swallow that exception.
+     */
     public static void usesTypedContext(Object context) {
         if (context.getClass().getName().endsWith(".ActorContextAdapter")
                 && ((ClassicActorContextProvider) context).classicActorContext() instanceof ActorCell cell) {

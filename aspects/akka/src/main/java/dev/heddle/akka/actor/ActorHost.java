@@ -168,7 +168,11 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         respond(client, operation, message, ErrorAnswers.isError(message));
     }
 
-    /** @param error true if the answer only says that the system has failed */
+    /**
+     * Reports an answer to a client's operation.
+     *
+     * @param error true if the answer only says that the system has failed
+     */
     public final void respond(Endpoint client, int operation, Object message, boolean error) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {

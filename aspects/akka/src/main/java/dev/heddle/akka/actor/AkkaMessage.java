@@ -19,8 +19,8 @@ public class AkkaMessage extends Message {
     private Object state;
     private boolean internal;
     /**
-     * True if a change of the message is no mistake, or is not checked. The copies of a duplicated message, for
-     * example, share an object, unlike copies on a real network.
+     * True if a change of the message is allowed, or is not checked. The copies of a duplicated message, for example,
+     * share an object, unlike copies on a real network.
      */
     private boolean mayChange;
 
@@ -38,7 +38,11 @@ public class AkkaMessage extends Message {
         return message;
     }
 
-    /** @param internal true if the receiver is one of Akka's own actors */
+    /**
+     * Returns a message within a node.
+     *
+     * @param internal true if the receiver is one of Akka's own actors
+     */
     static AkkaMessage local(Endpoint from, Endpoint to, Envelope envelope, Texts texts, boolean internal) {
         AkkaMessage message = new AkkaMessage(from, to, null, envelope, texts);
         message.internal = internal;

@@ -16,7 +16,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reports the failures of actors to the engine. */
+/** The rules by which the failures of actors are reported to the engine. */
 final class FailureReports {
     private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
     /** The messages with which a shard restarts if its store of remembered entities times out or has stopped. */

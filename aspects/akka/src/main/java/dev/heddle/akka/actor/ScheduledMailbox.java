@@ -36,7 +36,7 @@ public final class ScheduledMailbox extends Job {
     /** The process in whose pool or executor the mailbox waits, or null. */
     private SimulatedProcess waitsIn;
     private boolean deferred;
-    /** The number of messages that the actor has handled serialLimit it got its thread. */
+    /** The number of messages that the actor has handled since it got its thread. */
     private int handled;
     /** True while a mailbox that has not used up its dispatcher's throughput is being scheduled again. */
     private boolean keepsThread;
@@ -199,6 +199,8 @@ public final class ScheduledMailbox extends Job {
     }
 
     /**
+     * Returns the task for a turn whose message the engine does not know.
+     *
      * @param unrecorded true for a message without a record, such as an unstashed message; the task then runs within
      *     the current step
      */

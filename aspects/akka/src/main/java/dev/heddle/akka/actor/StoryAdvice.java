@@ -90,7 +90,10 @@ public final class StoryAdvice {
                 () -> "drops an element, because the buffer of a stream is full (" + Texts.kind(strategy) + ")");
     }
 
-    /** Notes the read of a duration. Returns the value that the reader gets, which is longer if the story tests it. */
+    /**
+     * Notes the read of a duration. Returns the value that the reader gets, which is prolonged if the explanation is
+     * testing whether this setting matters.
+     */
     public static ConfigValue reads(String path, ConfigValue value) {
         if (value.valueType() != ConfigValueType.STRING || !isWanted()
                 || !DURATION.matcher((String) value.unwrapped()).matches()) {
@@ -104,7 +107,7 @@ public final class StoryAdvice {
                     .flatMap(settings -> paths(settings.config().root(), value)).map(full -> full.substring(1))
                     .filter(full -> full.endsWith(path)).sorted().findFirst().orElse(path);
             if (!name.contains(".")) {
-                // Many settings may have this last name.
+                // The last part of a path does not identify a setting.
                 return value;
             }
             boolean isDefault = value.origin().description().contains("reference.conf");

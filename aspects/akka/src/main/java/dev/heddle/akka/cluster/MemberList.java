@@ -32,7 +32,11 @@ public final class MemberList implements KnownMembers {
         return system.provider().getClass().getSimpleName().equals("ClusterActorRefProvider");
     }
 
-    /** @param names returns the name of the node at an address */
+    /**
+     * Returns the members that an actor system knows now.
+     *
+     * @param names returns the name of the node at an address
+     */
     public static MemberList of(ActorSystem system, Function<Address, String> names) {
         return new MemberList(Cluster.get(system).state(), names);
     }

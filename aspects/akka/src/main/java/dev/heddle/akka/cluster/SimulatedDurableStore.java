@@ -15,7 +15,7 @@ import dev.heddle.system.journal.StoredObject;
 import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
-/** Stores the durable part of Akka's distributed data on the node's simulated disk instead of in files. */
+/** A store that keeps the durable part of Akka's distributed data on the node's simulated disk instead of in files. */
 public final class SimulatedDurableStore extends AbstractActor {
     private final ExtendedActorSystem system = (ExtendedActorSystem) getContext().getSystem();
     private final Map<String, StoredObject> data;

@@ -50,7 +50,8 @@ import scala.Option;
 import scala.concurrent.Future;
 
 /**
- * Replaces Artery, Akka's transport between nodes: each message is serialized and becomes an event of the engine.
+ * A replacement for Artery, Akka's transport between nodes: each message is serialized and becomes an event of the
+ * engine.
  *
  * <p>Like Artery, it never loses system messages unless the receiver crashes, and refuses messages from quarantined
  * nodes.
@@ -180,7 +181,11 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
         queued.clear();
     }
 
-    /** @param content the message without the wrapper of an actor selection */
+    /**
+     * Serializes and sends a message.
+     *
+     * @param content the message without the wrapper of an actor selection
+     */
     private void transmit(Object message, Object content, ActorRef sender, RemoteActorRef recipient) {
         SystemAddress address = Conversions.shared(recipient.path().address());
         Long peer = message instanceof SystemMessage ? peers.get(address) : null;

@@ -1,2 +1,2 @@
-/** Support for Akka Cluster: the simulated transport, node views and invariants. */
+/** Support for Akka Cluster: the simulated transport, its settings and the list of members. */
 package dev.heddle.akka.cluster;

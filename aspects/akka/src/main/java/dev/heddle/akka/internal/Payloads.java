@@ -16,7 +16,7 @@ import dev.heddle.system.journal.StoredObject.Unserialized;
 import java.util.function.Supplier;
 import scala.util.Try;
 
-/** Converts between the objects of one process and the form in which other processes get them. */
+/** Conversions between the objects of one process and the form in which other processes get them. */
 public final class Payloads {
     private Payloads() {}
 

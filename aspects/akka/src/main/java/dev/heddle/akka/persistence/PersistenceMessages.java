@@ -3,7 +3,7 @@ package dev.heddle.akka.persistence;
 import java.util.Set;
 import scala.Product;
 
-/** Recognizes the messages of Akka Persistence, without linking to its library, which may be missing. */
+/** Predicates on the messages of Akka Persistence. They do not link to its library, which may be missing. */
 public final class PersistenceMessages {
     private static final String PACKAGE = "akka.persistence.";
     /** The answers to a recovering actor, which handles no other messages. */

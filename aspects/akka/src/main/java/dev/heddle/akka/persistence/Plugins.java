@@ -8,7 +8,7 @@ import akka.persistence.state.DurableStateStoreRegistry;
 import com.typesafe.config.Config;
 import dev.heddle.api.internal.reflection.Internals;
 
-/** Creates the simulated plugins, whatever database the application's configuration names. */
+/** The factory of the simulated plugins, which replace whatever database the application's configuration names. */
 public final class Plugins {
     private Plugins() {}
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Creates read journals that have the classes of the application's plugin, but query the simulated database. */
+/** The factory of read journals that have the classes of the application's plugin, but query the simulated database. */
 final class ReadJournals {
 
     private static final String PACKAGE = "akka.persistence.query.";
@@ -26,7 +26,11 @@ final class ReadJournals {
 
     private ReadJournals() {}
 
-    /** @param name the path of the plugin's settings in {@code config} */
+    /**
+     * Returns the provider of a plugin's read journals.
+     *
+     * @param name the path of the plugin's settings in {@code config}
+     */
     static Object provider(DatabaseAccess database, ExtendedActorSystem system, Config config, String name) {
         Queries queries = new SimulatedQueries(database, system, config.getConfig(name));
         Class<?> plugin = load(config.getConfig(name).getString("class"));

@@ -36,7 +36,10 @@ final class SimulatedLease extends Lease {
         });
     }
 
-    /** The simulated database is always reachable, so the lease is never lost. */
+    /**
+     * Acquires the lease and ignores the callback. The simulated database is always reachable, so the lease is never
+     * lost.
+     */
     @Override
     public Future<Object> acquire(Function1<Option<Throwable>, BoxedUnit> lost) {
         return acquire();

@@ -98,7 +98,11 @@ final class SimulatedQueries implements Queries {
         return (event, offset) -> Stream.of(event.envelope().persistenceId()).filter(seen::add).toList();
     }
 
-    /** @param after an {@link Optional} or an {@link Option} with the last id of the previous page */
+    /**
+     * Returns one page of the sorted ids.
+     *
+     * @param after an {@link Optional} or an {@link Option} with the last id of the previous page
+     */
     private static Source<Object, NotUsed> page(Source<Object, NotUsed> ids, Object after, long limit) {
         String last = (String) (after instanceof Option<?> option
                 ? option.getOrElse(() -> null)

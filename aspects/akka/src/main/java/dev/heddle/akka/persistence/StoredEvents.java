@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Turns the events in the database into Akka's. */
+/** The conversion of the events in the database into Akka's events. */
 final class StoredEvents {
     /** True if events and snapshots can have metadata, as they can since Akka 2.6.9. */
     static final boolean HAS_METADATA =

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
-/** Passes clients' commands to the actors of one process. */
+/** The router of clients' commands to the actors of one process. */
 final class ActorReception {
 
     private final ActorSystems systems;
@@ -43,12 +43,15 @@ final class ActorReception {
                 .registerExtraNames(new Map1<>(ClientRef.PARENT, refs));
     }
 
-    /** Chooses the actor for commands without a path. If the object is no actor, the guardian gets them. */
+    /** Chooses the actor for commands without a path. If the object is not an actor, the guardian gets them. */
     void choose(Object actor) {
         entry = actor instanceof ActorRef classic ? classic : actor == null ? null : classic(actor);
     }
 
-    /** Has its own method, because Akka Typed may be missing from the class path. */
+    /**
+     * Returns the classic reference of a typed actor, or null. This is a separate method, because Akka Typed may be
+     * missing from the class path.
+     */
     private static ActorRef classic(Object actor) {
         return actor instanceof akka.actor.typed.ActorRef<?> typed ? Adapter.toClassic(typed) : null;
     }

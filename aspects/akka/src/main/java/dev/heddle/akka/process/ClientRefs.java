@@ -12,7 +12,10 @@ import dev.heddle.harness.delivery.Endpoint;
 import java.util.function.Function;
 import scala.collection.Iterator;
 
-/** Resolves {@code /clients/NAME/NUMBER}, the address of a client's command, when another node answers it. */
+/**
+ * The parent of all clients. It resolves {@code /clients/NAME/NUMBER}, the address of a client's command, when another
+ * node answers it.
+ */
 final class ClientRefs extends AddressRef {
     private static final long serialVersionUID = 1;
 

@@ -58,7 +58,11 @@ final class InboundLanes {
         return waiting.stream().filter(one -> one.lane == lane).findFirst().orElse(null);
     }
 
-    /** @param next null if the message has been passed on already */
+    /**
+     * Dispatches a waiting message.
+     *
+     * @param next null if the message has been passed on already
+     */
     private void passOn(Waiting next) {
         if (next != null) {
             waiting.remove(next);

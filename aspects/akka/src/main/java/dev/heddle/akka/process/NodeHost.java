@@ -72,7 +72,11 @@ final class NodeHost extends RemotingHost
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
 
-    /** @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty */
+    /**
+     * A running actor.
+     *
+     * @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty
+     */
     private record Running(ActorIdentity actor, String unique) {}
 
     NodeHost(Machine machine, ProcessHost host, Definition definition) {
@@ -260,7 +264,11 @@ final class NodeHost extends RemotingHost
         return nameOf(nameAt(address), "", path);
     }
 
-    /** @param prefix the text that distinguishes the actor's system from the others in its process */
+    /**
+     * Returns the name of an actor in schedules.
+     *
+     * @param prefix the text that distinguishes the actor's system from the others in its process
+     */
     private static String nameOf(String owner, String prefix, String path) {
         if (path.startsWith(ClientRef.PATH)) {
             return Event.nodeOf(path.substring(ClientRef.PATH.length()));

@@ -145,7 +145,10 @@ final class NodeWire implements ProcessWire {
             this.address = address;
         }
 
-        /** A system that ends right after its start may never shut its transport down, but it frees the port. */
+        /**
+         * Returns true while the system occupies its port. A system that ends right after its start may never shut its
+         * transport down, but it frees the port.
+         */
         boolean isOpen() {
             return transport != null && !transport.isClosed() && !transport.system().whenTerminated().isCompleted();
         }

@@ -12,7 +12,11 @@ final class RemoteMessage extends Message {
     private final Object state;
     private final Consumer<Message> arrives;
 
-    /** @param message the message before serialization, used for its text */
+    /**
+     * The parts that the copies of a message share.
+     *
+     * @param message the message before serialization, used for its text
+     */
     record Content(Object message, Texts texts, boolean lossless) {}
 
     RemoteMessage(Endpoint from, Endpoint to, Content content, Consumer<Message> arrives) {

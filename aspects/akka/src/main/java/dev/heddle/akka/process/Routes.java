@@ -14,7 +14,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Runs routes of Akka HTTP without a server. That library may be missing, so only this class links to it. */
+/** A runner for routes of Akka HTTP without a server. That library may be missing, so only this class links to it. */
 public final class Routes {
 
     private static final long BODY_MILLIS = 60_000;

@@ -39,7 +39,11 @@ public final class TestHost extends RemotingHost {
     /** The names of anonymous actors, by their paths. */
     private final Map<String, String> names = new HashMap<>();
 
-    /** @param prefix the text before the names of the system's actors; empty for the only system */
+    /**
+     * An actor system of a test.
+     *
+     * @param prefix the text before the names of the system's actors; empty for the only system
+     */
     private record NamedSystem(ActorSystem system, String prefix) {}
 
     public TestHost(SimulatedProcess process, TestProgram program) {
@@ -133,7 +137,7 @@ public final class TestHost extends RemotingHost {
         throw new IllegalStateException("tests have no clients");
     }
 
-    /** Returns a snapshot only for a recording, which the tests must not notice. */
+    /** Returns a snapshot only if the execution is recorded. Taking the snapshot must not affect the tests. */
     @Override
     protected Object snapshot(Object message) {
         if (!port.log().recording()) {

@@ -36,7 +36,11 @@ final class ActorNode implements NodeContext {
     private final Supplier<NodeView> view;
     private final NodeActor factory;
 
-    /** @param all the nodes by name */
+    /**
+     * The state that all nodes share.
+     *
+     * @param all the nodes by name
+     */
     record Surroundings(World world, Map<String, NodeRef> all) {}
 
     ActorNode(SharedHost host, Definition definition, Node node, Surroundings surroundings) {

@@ -86,7 +86,11 @@ final class NodeSlot implements Receiver {
         });
     }
 
-    /** @param cell null if there is no such actor */
+    /**
+     * Passes an arrived message to an actor, or to dead letters.
+     *
+     * @param cell null if there is no such actor
+     */
     private void enqueue(ActorCell cell, Envelope envelope, Message arrived) {
         process.run(arrived.to(), () -> {
             if (cell != null) {

@@ -49,7 +49,7 @@ final class PendingAsks {
     }
 
     private record Ask(PromiseActorRef promise, SimulatedProcess process, Endpoint endpoint) implements Receiver {
-        /** Only the incarnation that asked receives the answer. */
+        /** Completes the ask, unless the incarnation that asked has crashed. */
         @Override
         public void accept(Envelope envelope, Message arrived) {
             if (process.isAlive()) {

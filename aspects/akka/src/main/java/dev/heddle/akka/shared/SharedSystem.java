@@ -157,7 +157,7 @@ public final class SharedSystem extends ScenarioSystem {
         renewStatics();
     }
 
-    /** The actor system has no thread and no other resource, so it is simply left behind. */
+    /** Ends the last execution. The actor system has no thread and no other resource, so it is simply left behind. */
     @Override
     public void close() {
         services.reset();

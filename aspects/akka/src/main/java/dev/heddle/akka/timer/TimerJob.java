@@ -22,7 +22,7 @@ interface TimerJob extends Runnable {
     boolean outlivesCancelling();
 
     /**
-     * Sends a message.
+     * A job that sends a message.
      *
      * @param name the object that names the timer, see {@link Texts#timerName}
      */
@@ -53,7 +53,7 @@ interface TimerJob extends Runnable {
     }
 
     /**
-     * Runs a function.
+     * A job that runs a function.
      *
      * @param name creates the timer's name
      * @param outlivesCancelling false for the timers of typed actors and for the timeout of an ask

@@ -76,7 +76,11 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         return timer;
     }
 
-    /** @param fixedRate true to count periods from the first deadline, false to count each from the last firing */
+    /**
+     * Arms a periodic timer.
+     *
+     * @param fixedRate true to count periods from the first deadline, false to count each from the last firing
+     */
     private Cancellable repeat(
             long delayNanos, long periodNanos, boolean fixedRate, TimerJob job, ExecutionContext executor) {
         if (periodNanos <= 0) {
@@ -138,7 +142,11 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         return run(body::apply, body.getClass(), null);
     }
 
-    /** @param message the snapshot of the message that the body sends, or null */
+    /**
+     * Returns a job that is named after its timer's key, its message or its class.
+     *
+     * @param message the snapshot of the message that the body sends, or null
+     */
     private TimerJob run(Runnable body, Class<?> type, Object message) {
         Object key = Activity.current() == null ? null : Activity.current().timerKey(null);
         Object name = key == null ? message : key;

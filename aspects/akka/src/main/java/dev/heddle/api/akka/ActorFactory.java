@@ -3,7 +3,8 @@ package dev.heddle.api.akka;
 import java.io.Serializable;
 
 /**
- * Creates the actor of a node. Serializable, so that Heddle can look up the actor's class before it creates one.
+ * A function that creates the actor of a node. It is serializable, so that Heddle can look up the actor's class before
+ * it creates one.
  *
  * @param <A> a subclass of {@code Actor}, the {@code Behavior} of a typed actor, or {@code Props}
  */
