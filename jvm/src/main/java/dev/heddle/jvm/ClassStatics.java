@@ -47,7 +47,7 @@ final class ClassStatics {
     private final ClassStatics parent;
     /** Null if the class itself has no static fields that belong to a process. */
     private final MethodHandle initializer;
-    private final FirstUse firstUse;
+    private final InitializerLock initializerLock;
     /** The cells that all processes share, or null. */
     private volatile Object[] constantCells;
     /** True if a variable can change, or if a run of the initializer has depended on its process. */
@@ -78,7 +78,7 @@ final class ClassStatics {
         } else {
             findVariables();
         }
-        firstUse = FirstUse.of(type.getClassLoader());
+        initializerLock = InitializerLock.of(type.getClassLoader());
     }
 
     static ClassStatics of(Class<?> type) {
@@ -208,13 +208,13 @@ final class ClassStatics {
             return runInitializer(state, carrier);
         }
         Object user = carrier == null ? Thread.currentThread() : carrier.jvm;
-        boolean owns = SimulatedJvm.outside(() -> firstUse.begin(user));
+        boolean owns = SimulatedJvm.outside(() -> initializerLock.acquire(user));
         try {
             return beginUndecidedRun() ? runInitializer(state, carrier) : constantCells;
         } finally {
             endUndecidedRun();
             if (owns) {
-                firstUse.end();
+                initializerLock.release();
             }
         }
     }

@@ -287,7 +287,7 @@ public final class SimulatedThread {
      *
      * @param subject the object in words
      */
-    public void trespasses(String subject, String action) {
+    public void reportForeignUse(String subject, String action) {
         SimulatedJvm.runOutside(() -> {
             DataRace.Side side = Frames.side(this, action);
             if (!side.stack().isEmpty()) {

@@ -141,7 +141,7 @@ final class Spinning {
     }
 
     /** Charges a thread that has found no socket ready, and does not block. Such a loop waits for another thread. */
-    void selectsInVain() {
+    void countEmptySelect() {
         if (canPause() && ++emptySelects > MAX_EMPTY_SELECTS) {
             giveWay(YIELD_NANOS);
         }

@@ -16,7 +16,7 @@ public final class WaitingThreads implements WaitQueue {
         SimulatedThread thread = SimulatedThread.current();
         Port port = thread.process.jvm.port;
         if (nanos == 0 && !condition.getAsBoolean()) {
-            thread.spinning.selectsInVain();
+            thread.spinning.countEmptySelect();
         }
         long start = port.nowNanos();
         while (!condition.getAsBoolean()) {

@@ -8,7 +8,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.process.Deployment;
-import dev.heddle.system.process.Resident;
+import dev.heddle.system.process.ProcessPlugin;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.function.Function;
 
@@ -49,7 +49,7 @@ public interface Plugin {
      * @throws IllegalArgumentException if the library's settings are invalid
      */
     default Function<World, Deployment> prepareProcesses(Definition scenario, ClassLoader loader) {
-        return world -> host -> new Resident() {};
+        return world -> host -> new ProcessPlugin() {};
     }
 
     /** Called for each new process whose main thread runs tests. */

@@ -316,7 +316,7 @@ public final class Connection {
     }
 
     /** Closes this end without telling the peer, as a loss of power does. It answers later segments with a reset. */
-    void vanish() {
+    void losePower() {
         if (peerNode == null || peerNode == node) {
             abort();
         } else {

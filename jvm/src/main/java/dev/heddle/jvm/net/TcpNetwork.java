@@ -65,7 +65,7 @@ public final class TcpNetwork {
     public void crashed(Node node) {
         listeners.removeIf(listener -> listener.node() == node);
         List.copyOf(connections).stream().filter(open -> open.node() == node && !open.isOver())
-                .forEach(node.hasLostPower() ? Connection::vanish : Connection::abort);
+                .forEach(node.hasLostPower() ? Connection::losePower : Connection::abort);
     }
 
     // ---- names ----

@@ -53,7 +53,7 @@ public enum CallEffect {
         String method = call.method();
         if (INERT.contains(method) || isOverridden(call)) {
             return UNKNOWN;
-        } else if (UnsafeObjects.isTool(call.target())) {
+        } else if (UnsafeObjects.hasWorkingState(call.target())) {
             return WORKING.contains(method) ? CHANGES : UNKNOWN;
         } else if (method.equals("next")) {
             return UPDATES;

@@ -21,7 +21,7 @@ public final class UnsafeObjects {
             + "|LinkedList|ArrayDeque|PriorityQueue|(Linked|Identity|Weak)?HashMap|TreeMap|EnumMap|RegularEnumSet)"
             + "|scala\\.collection\\.mutable\\.(ArrayBuffer|ListBuffer|ArrayDeque|Queue|Stack|PriorityQueue"
             + "|StringBuilder|(Hash|LinkedHash|Tree)(Map|Set)|AnyRefMap|ListMap)");
-    private static final Pattern TOOL = Pattern.compile("java\\.(text\\.(SimpleDate|Decimal)Format"
+    private static final Pattern WITH_WORKING_STATE = Pattern.compile("java\\.(text\\.(SimpleDate|Decimal)Format"
             + "|util\\.(BitSet|GregorianCalendar|regex\\.Matcher)|security\\.MessageDigest\\$Delegate.*)");
     /** The classes that pass calls on to another object, and the fields that hold that object. */
     private static final Pattern VIEW = Pattern.compile("java\\.util\\.((Linked)?HashSet|TreeSet"
@@ -80,7 +80,7 @@ public final class UnsafeObjects {
 
     private static long offsetOfBacking(Class<?> type) {
         String name = libraryClass(type).getName();
-        if (CONTAINER.matcher(name).matches() || TOOL.matcher(name).matches()) {
+        if (CONTAINER.matcher(name).matches() || WITH_WORKING_STATE.matcher(name).matches()) {
             return UNSAFE_ITSELF;
         } else if (!VIEW.matcher(type.getName()).matches()) {
             return OTHER;
@@ -98,8 +98,8 @@ public final class UnsafeObjects {
     }
 
     /** Returns true for an object that computes with its own fields, such as a format. */
-    static boolean isTool(Object target) {
-        return TOOL.matcher(libraryClass(target.getClass()).getName()).matches();
+    static boolean hasWorkingState(Object target) {
+        return WITH_WORKING_STATE.matcher(libraryClass(target.getClass()).getName()).matches();
     }
 
     /** Records the place at which an object was created. Must be called outside of the simulation. */

@@ -133,7 +133,7 @@ public final class ClusterView implements ProcessView {
             case "runs" -> Stream.concat(removed.stream().map("stops the "::concat),
                     added.stream().map("starts the "::concat));
             default -> Stream.concat(
-                    added.stream().map(member -> "sees " + nameOf(member) + " as " + news(member, removed)),
+                    added.stream().map(member -> "sees " + nameOf(member) + " as " + changeOf(member, removed)),
                     removed.stream().map(ClusterView::nameOf)
                             .filter(name -> added.stream().map(ClusterView::nameOf).noneMatch(name::equals))
                             .map(name -> "removes " + name + " from its cluster"));
@@ -146,7 +146,7 @@ public final class ClusterView implements ProcessView {
         return member.split(" ")[0];
     }
 
-    private static String news(String member, List<String> before) {
+    private static String changeOf(String member, List<String> before) {
         if (before.contains(member + " unreachable")) {
             return "reachable again";
         }

@@ -27,8 +27,8 @@ public final class Database {
     /** Stores an event, and tells the queries that wait for one. */
     public void append(StoredEvent event) {
         Entity entity = entity(event.key());
-        entity.highestSequenceNr = Math.max(entity.highestSequenceNr, event.envelope().sequenceNr());
-        entity.events.put(event.envelope().sequenceNr(), event);
+        entity.highestSequenceNr = Math.max(entity.highestSequenceNr, event.header().sequenceNr());
+        entity.events.put(event.header().sequenceNr(), event);
         log.add(event);
         long earliest = timestampsMicros.isEmpty() ? 0 : timestampsMicros.get(timestampsMicros.size() - 1) + 1;
         timestampsMicros.add(Math.max(earliest, TimeUnit.MILLISECONDS.toMicros(event.millis())));
@@ -45,7 +45,7 @@ public final class Database {
     /** Returns the event with an offset, or null if it was deleted. */
     public StoredEvent eventAt(int offset) {
         StoredEvent event = log.get(offset - 1);
-        return entity(event.key()).events.get(event.envelope().sequenceNr()) == event ? event : null;
+        return entity(event.key()).events.get(event.header().sequenceNr()) == event ? event : null;
     }
 
     /** Returns the time at which the event with an offset was stored. The times increase strictly with the offsets. */

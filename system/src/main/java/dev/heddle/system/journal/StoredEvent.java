@@ -8,7 +8,7 @@ import java.util.Set;
  * @param key the key of its actor's data
  * @param millis the time of the write, since 1970-01-01T00:00:00Z
  */
-public record StoredEvent(String key, EventHeader envelope, StoredObject payload, Set<String> tags, long millis) {
+public record StoredEvent(String key, EventHeader header, StoredObject payload, Set<String> tags, long millis) {
     /**
      * The metadata of an event.
      *

@@ -4,5 +4,5 @@ package dev.heddle.system.process;
 @FunctionalInterface
 public interface Deployment {
     /** Returns the plug-in's part of a new process. */
-    Resident start(ProcessHost host);
+    ProcessPlugin start(ProcessHost host);
 }

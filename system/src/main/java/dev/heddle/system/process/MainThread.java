@@ -27,7 +27,7 @@ final class MainThread {
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ProcessHost host;
-    private final Reception reception;
+    private final CommandRouter router;
     private final Definition scenario;
     private final ApplicationMain.WithArguments main;
     private final Node node;
@@ -35,10 +35,10 @@ final class MainThread {
     private long begunNanos;
     private boolean ended;
 
-    MainThread(ProcessHost host, Reception reception, Definition scenario, ApplicationMain.WithArguments main) {
+    MainThread(ProcessHost host, CommandRouter router, Definition scenario, ApplicationMain.WithArguments main) {
         this.main = main;
         this.host = host;
-        this.reception = reception;
+        this.router = router;
         this.scenario = scenario;
         node = host.process().node();
         port = host.process().jvm().port();
@@ -64,7 +64,7 @@ final class MainThread {
         if (usesLauncher()) {
             return scenario.launcher.get();
         }
-        reception.open();
+        router.open();
         main.run(settings.arguments.toArray(String[]::new));
         return null;
     }
@@ -102,7 +102,7 @@ final class MainThread {
         } finally {
             ended = true;
         }
-        boolean idle = !host.resident.isActive() && !host.process().hasThreads();
+        boolean idle = !host.plugin.isActive() && !host.process().hasThreads();
         // An immediate end is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
         if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.identicalNodes) {
@@ -110,7 +110,7 @@ final class MainThread {
                     + " thread that is no daemon" + recentOutput(port, "; "));
         }
         host.hasStarted(started);
-        reception.open();
+        router.open();
         if (idle || host.hasEnded()) {
             host.restart();
         }
@@ -119,7 +119,7 @@ final class MainThread {
     /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
     private boolean isScenarioAtFault() {
         return !ended && node.incarnation() == 1 && !node.disk().isFaulty()
-                && (port.faultFree() || isStarting() && !host.resident.isActive());
+                && (port.faultFree() || isStarting() && !host.plugin.isActive());
     }
 
     private boolean isStarting() {

@@ -13,7 +13,7 @@ public final class ProcessHost implements NodeProcess {
 
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    final Resident resident;
+    final ProcessPlugin plugin;
     private final SimulatedProcess process;
     private final World world;
     private final ClusterEnvironment cluster;
@@ -41,7 +41,7 @@ public final class ProcessHost implements NodeProcess {
         this.process = process;
         this.world = world;
         this.cluster = cluster;
-        resident = deployment.start(this);
+        plugin = deployment.start(this);
         process.onThreadEnd(this::restartIfEnded);
     }
 
@@ -65,7 +65,7 @@ public final class ProcessHost implements NodeProcess {
 
     void hasStarted(Object result) {
         starting = false;
-        resident.started(result);
+        plugin.started(result);
     }
 
     /**
@@ -73,12 +73,12 @@ public final class ProcessHost implements NodeProcess {
      * expire. In both cases, failures are expected and lead to a restart.
      */
     public boolean isStopping() {
-        return starting && process.node().wasPaused() || resident.isLeaving();
+        return starting && process.node().wasPaused() || plugin.isLeaving();
     }
 
     boolean hasEnded() {
         boolean idle = !starting && !process.hasThreads();
-        return resident.isActive() ? resident.hasEnded(signaled || idle) : idle;
+        return plugin.isActive() ? plugin.hasEnded(signaled || idle) : idle;
     }
 
     /** Restarts the node if the process has nothing left to do. */
@@ -90,7 +90,7 @@ public final class ProcessHost implements NodeProcess {
 
     @Override
     public boolean isServing() {
-        return launched && !signaled && !ending && resident.hasJoined();
+        return launched && !signaled && !ending && plugin.hasJoined();
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class ProcessHost implements NodeProcess {
         later("SIGTERM", 0, () -> {
             signaled = true;
             runHooks();
-            if (!resident.shutDown()) {
+            if (!plugin.shutDown()) {
                 restart();
             }
         });
@@ -108,7 +108,7 @@ public final class ProcessHost implements NodeProcess {
     void restart() {
         ending = true;
         runHooks();
-        if (hooks == HookState.ENDED && (hadHooks || signaled && !resident.isActive())) {
+        if (hooks == HookState.ENDED && (hadHooks || signaled && !plugin.isActive())) {
             // No code may run after the hooks or the signal, so the pause comes before the next main method.
             pauseBeforeNextNanos = RESTART_NANOS;
             restartAfter(0);

@@ -32,7 +32,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     /** The running process of each node, or null. */
     private final ProcessHost[] hosts;
-    private final Reception[] receptions;
+    private final CommandRouter[] routers;
     private final List<NodeVersions> installations;
     private final Map<Installation, Deployment> deployments = new IdentityHashMap<>();
     private final Servers servers;
@@ -50,7 +50,7 @@ public final class ProcessSystem extends ScenarioSystem {
                     + " fifo network; remove --timing and --network");
         }
         hosts = new ProcessHost[world.size()];
-        receptions = new Reception[world.size()];
+        routers = new CommandRouter[world.size()];
         pauseNanos = new long[world.size()];
         servers = new Servers(definition, world, jvm.tcp());
         upgrades = new UpgradeRemarks(world, definition);
@@ -73,8 +73,8 @@ public final class ProcessSystem extends ScenarioSystem {
         settings.hosts.forEach(name -> jvm.tcp().name(node, name));
         ProcessHost host = new ProcessHost(process, world, deployments.get(installation), cluster);
         hosts[node.index()] = host;
-        receptions[node.index()] = new Reception(host, definition);
-        MainThread main = new MainThread(host, receptions[node.index()], definition,
+        routers[node.index()] = new CommandRouter(host, definition);
+        MainThread main = new MainThread(host, routers[node.index()], definition,
                 settings.main == null || node.version() == AppVersion.OLD ? installation.main() : settings.main);
         node.handle(host);
         upgrades.started(node);
@@ -97,11 +97,11 @@ public final class ProcessSystem extends ScenarioSystem {
     protected void stopNode(Node node) {
         // There is no host if a service has failed to start.
         if (hosts[node.index()] != null) {
-            hosts[node.index()].resident.crashed();
+            hosts[node.index()].plugin.crashed();
             pauseNanos[node.index()] = hosts[node.index()].pauseBeforeNextNanos;
         }
         hosts[node.index()] = null;
-        receptions[node.index()] = null;
+        routers[node.index()] = null;
     }
 
     @Override
@@ -110,19 +110,19 @@ public final class ProcessSystem extends ScenarioSystem {
         contents(text, definition.clientCommands().nobody());
         upgrades.commandSent();
         String path = receiver(text);
-        return new CommandMessage(client, node.endpoint(), text, arrived -> receptions[node.index()]
+        return new CommandMessage(client, node.endpoint(), text, arrived -> routers[node.index()]
                 .accept(new ArrivedCommand(arrived, path, sender -> contents(text, sender), world.nowNanos())));
     }
 
     @Override
     public NodeView view(Node node) {
         ProcessHost host = hosts[node.index()];
-        return host == null || !host.resident.isActive() && host.isStarting() ? null : host.resident.view();
+        return host == null || !host.plugin.isActive() && host.isStarting() ? null : host.plugin.view();
     }
 
     @Override
     public boolean isInHandler(Node node, Object state) {
-        return hosts[node.index()].resident.isInHandler(state);
+        return hosts[node.index()].plugin.isInHandler(state);
     }
 
     @Override

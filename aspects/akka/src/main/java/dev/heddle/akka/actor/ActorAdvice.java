@@ -152,7 +152,7 @@ public final class ActorAdvice {
         // A test kit can run a handler directly, which only the current message shows.
         boolean idle = !mailbox.actor().isInHandler() && cell.currentMessage() == null;
         if (idle && SimulatedThread.currentOwner() != null) {
-            SimulatedThread.current().trespasses("the ActorContext, which only a handler of its actor may use",
+            SimulatedThread.current().reportForeignUse("the ActorContext, which only a handler of its actor may use",
                     method.isEmpty() ? "uses it" : "calls " + method);
         }
     }

@@ -41,7 +41,7 @@ public final class DroppedMessages extends AddressRef {
         Endpoint sender = SimulatedThread.currentOwner();
         if (host.port.faultFree() && sender != null && sender.node() != null && !host.isStopping()) {
             host.port.lost(new LostMessage(sender.node().name(),
-                    host.texts().normalise(String.valueOf(receiver)), host.texts().text(message), reason));
+                    host.texts().normalize(String.valueOf(receiver)), host.texts().text(message), reason));
         }
     }
 }

@@ -46,7 +46,7 @@ public final class StoryAdvice {
     /** Called when an exception leaves an actor of a test, which is no violation by itself. */
     static void threw(Throwable thrown) {
         if (isWanted()) {
-            note(Note.Kind.LOSS, texts -> "throws " + texts.normalise(StableText.of(thrown)));
+            note(Note.Kind.LOSS, texts -> "throws " + texts.normalize(StableText.of(thrown)));
         }
     }
 
@@ -54,7 +54,7 @@ public final class StoryAdvice {
     public static void publishes(Object event) {
         if (event instanceof AllDeadLetters dead && isWanted() && Texts.isOwn(dead.message())) {
             note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(dead.message())),
-                    texts.normalise(dead.recipient() == null ? "" : dead.recipient().path().toString())));
+                    texts.normalize(dead.recipient() == null ? "" : dead.recipient().path().toString())));
         }
     }
 
@@ -78,9 +78,9 @@ public final class StoryAdvice {
     }
 
     /** Called when the running actor does something that matters only if the actor belongs to the application. */
-    public static void does(String deed) {
+    public static void does(String action) {
         if (isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication()) {
-            StepNotes.note(Note.Kind.ACTION, () -> deed);
+            StepNotes.note(Note.Kind.ACTION, () -> action);
         }
     }
 

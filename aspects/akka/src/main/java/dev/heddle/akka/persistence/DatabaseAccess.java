@@ -51,7 +51,7 @@ public interface DatabaseAccess {
 
     /** Returns false for an event in the files of another node. */
     default boolean sees(StoredEvent event) {
-        String persistenceId = event.envelope().persistenceId();
+        String persistenceId = event.header().persistenceId();
         return event.key().equals(persistenceId) || event.key().equals(node() + " " + persistenceId);
     }
 

@@ -156,10 +156,10 @@ final class SimulatedJournal extends AddressRef {
         String manifest = adapter.manifest(event.payload());
         Object adapted = adapter.toJournal(event.payload());
         Object payload = adapted instanceof Tagged tagged ? tagged.payload() : adapted;
-        var envelope = new StoredEvent.EventHeader(event.persistenceId(), event.sequenceNr(),
+        var header = new StoredEvent.EventHeader(event.persistenceId(), event.sequenceNr(),
                 manifest.isEmpty() ? event.manifest() : manifest, event.writerUuid(),
                 StoredEvents.HAS_METADATA && event.metadata().isDefined() ? stored(event.metadata().get()) : null);
-        return new StoredEvent(database.key(config, event.persistenceId()), envelope, stored(payload),
+        return new StoredEvent(database.key(config, event.persistenceId()), header, stored(payload),
                 adapted instanceof Tagged tagged ? Set.copyOf(Conversions.list(tagged.tags())) : Set.of(),
                 ClockCalls.currentTimeMillis());
     }
@@ -174,7 +174,7 @@ final class SimulatedJournal extends AddressRef {
         Entity entity = entity(request.persistenceId());
         try {
             entity.events.tailMap(request.fromSequenceNr(), true).values().stream()
-                    .takeWhile(event -> event.envelope().sequenceNr() <= request.toSequenceNr())
+                    .takeWhile(event -> event.header().sequenceNr() <= request.toSequenceNr())
                     .limit(request.max())
                     .flatMap(event -> StoredEvents.read(event, system, adapters()).stream())
                     .forEach(event -> actor.tell(new ReplayedMessage(event), ActorRef.noSender()));

@@ -80,22 +80,22 @@ final class SimulatedQueries implements Queries {
         return new Selection() {
             @Override
             public List<?> elements(StoredEvent event, int offset) {
-                long number = event.envelope().sequenceNr();
-                return event.envelope().persistenceId().equals(id) && from <= number && number <= to
+                long number = event.header().sequenceNr();
+                return event.header().persistenceId().equals(id) && from <= number && number <= to
                         ? envelopes(event, Offset.sequence(number))
                         : List.of();
             }
 
             @Override
             public boolean isLast(StoredEvent event) {
-                return event.envelope().persistenceId().equals(id) && event.envelope().sequenceNr() >= to;
+                return event.header().persistenceId().equals(id) && event.header().sequenceNr() >= to;
             }
         };
     }
 
     private static Selection ids() {
         Set<String> seen = new HashSet<>();
-        return (event, offset) -> Stream.of(event.envelope().persistenceId()).filter(seen::add).toList();
+        return (event, offset) -> Stream.of(event.header().persistenceId()).filter(seen::add).toList();
     }
 
     /**

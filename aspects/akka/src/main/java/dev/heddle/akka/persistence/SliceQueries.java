@@ -62,7 +62,7 @@ final class SliceQueries {
     private CompletionStage<Optional<Integer>> find(List<Object> values) {
         CompletableFuture<Optional<Integer>> found = new CompletableFuture<>();
         database.request("query event " + values, () -> found.complete(offsets().filter(offset -> {
-            StoredEvent.EventHeader event = database.database().eventAt(offset).envelope();
+            StoredEvent.EventHeader event = database.database().eventAt(offset).header();
             return values.equals(List.of(event.persistenceId(), event.sequenceNr()));
         }).findFirst()), found::completeExceptionally);
         return found;
@@ -96,11 +96,11 @@ final class SliceQueries {
     }
 
     private static String entityType(StoredEvent event) {
-        String id = event.envelope().persistenceId();
+        String id = event.header().persistenceId();
         return id.substring(0, Math.max(0, id.indexOf('|')));
     }
 
     private int slice(StoredEvent event) {
-        return Persistence.get(system).sliceForPersistenceId(event.envelope().persistenceId());
+        return Persistence.get(system).sliceForPersistenceId(event.header().persistenceId());
     }
 }

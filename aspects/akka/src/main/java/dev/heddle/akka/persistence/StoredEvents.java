@@ -23,7 +23,7 @@ final class StoredEvents {
 
     /** Returns the events that the adapters of a journal make of a stored event. */
     static List<PersistentRepr> read(StoredEvent event, ActorSystem system, EventAdapters adapters) {
-        EventHeader header = event.envelope();
+        EventHeader header = event.header();
         Supplier<String> name = () -> "event " + header.sequenceNr() + " of " + header.persistenceId();
         Object stored = Payloads.read(system, event.payload(), name);
         PersistentRepr envelope = PersistentRepr$.MODULE$.apply(null, header.sequenceNr(), header.persistenceId(),

@@ -5,22 +5,22 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.world.World;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.ProcessHost;
-import dev.heddle.system.process.Resident;
+import dev.heddle.system.process.ProcessPlugin;
 import java.util.List;
 
 /** The settings that the actor systems of one class path keep from one process to the next. */
 public final class ActorDeployment implements Deployment {
     private final Definition definition;
-    private final List<Machine> machines;
+    private final List<NodeConfigs> configsByNode;
 
     /** @param overrides the settings that override the application's */
     public ActorDeployment(Definition definition, Config overrides, World world) {
         this.definition = definition;
-        machines = world.nodes().stream().map(node -> new Machine(node, overrides)).toList();
+        configsByNode = world.nodes().stream().map(node -> new NodeConfigs(node, overrides)).toList();
     }
 
     @Override
-    public Resident start(ProcessHost host) {
-        return new NodeHost(machines.get(host.process().node().index()), host, definition);
+    public ProcessPlugin start(ProcessHost host) {
+        return new NodeHost(configsByNode.get(host.process().node().index()), host, definition);
     }
 }

@@ -16,25 +16,25 @@ import java.util.Map;
 /** The actor systems that the application has created in one process. */
 final class ActorSystems {
 
-    private final Machine machine;
+    private final NodeConfigs nodeConfigs;
     private final NodeAddresses addresses;
     private final List<ActorSystemImpl> started = new ArrayList<>();
     /** The configurations by the names of their systems, in the order of their creation. */
-    private final Map<String, Machine.Configuration> configurations = new LinkedHashMap<>();
+    private final Map<String, NodeConfigs.Configuration> configurations = new LinkedHashMap<>();
     private ActorSystemImpl clustered;
 
-    ActorSystems(Machine machine, NodeAddresses addresses) {
-        this.machine = machine;
+    ActorSystems(NodeConfigs nodeConfigs, NodeAddresses addresses) {
+        this.nodeConfigs = nodeConfigs;
         this.addresses = addresses;
     }
 
     /** Returns the configuration of a new actor system: the application's, with the node's address. */
     Config configure(ClassLoader loader, Config given, String name) {
-        Machine.Configuration configuration = SimulatedJvm.withoutEffect(() -> machine.configure(given, loader));
+        NodeConfigs.Configuration configuration = SimulatedJvm.withoutEffect(() -> nodeConfigs.configure(given, loader));
         configurations.put(name, configuration);
         RemotingSettings remoting = configuration.remoting;
         SystemAddress address = remoting.isEnabled()
-                ? addresses.claim(machine.node, remoting.address(name), remoting.seedNodes(), remoting.isClustered())
+                ? addresses.claim(nodeConfigs.node, remoting.address(name), remoting.seedNodes(), remoting.isClustered())
                 : null;
         return SimulatedJvm.withoutEffect(() -> configuration.at(address));
     }

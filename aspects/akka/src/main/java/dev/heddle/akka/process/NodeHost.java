@@ -30,7 +30,7 @@ import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.process.ArrivedCommand;
 import dev.heddle.system.process.ClientMessages;
 import dev.heddle.system.process.ProcessHost;
-import dev.heddle.system.process.Resident;
+import dev.heddle.system.process.ProcessPlugin;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +42,7 @@ import scala.concurrent.ExecutionContext;
 /** One process of a node, with the actor systems that the application creates in it. */
 final class NodeHost extends RemotingHost
         implements
-            Resident,
+            ProcessPlugin,
             ActorProcess,
             DatabaseAdvice.Host,
             SimulatedDurableStore.Host {
@@ -56,10 +56,9 @@ final class NodeHost extends RemotingHost
     private static final String TEMP = "/temp/";
     private static final String MANAGEMENT_PORT = "management.http.port";
 
-    private final Machine machine;
     private final ProcessHost host;
     final ActorSystems systems;
-    private final ActorReception reception;
+    private final ActorCommandRouter router;
     private final ClientMessages messages;
     private final NodeAddresses addresses;
     private final Definition definition;
@@ -79,17 +78,16 @@ final class NodeHost extends RemotingHost
      */
     private record Running(ActorIdentity actor, String unique) {}
 
-    NodeHost(Machine machine, ProcessHost host, Definition definition) {
+    NodeHost(NodeConfigs configs, ProcessHost host, Definition definition) {
         super(host.process(), definition.messageText, definition.corruptions);
-        this.machine = machine;
         this.host = host;
         this.definition = definition;
         environment = host.cluster();
         addresses = environment.addresses();
-        systems = new ActorSystems(machine, addresses);
+        systems = new ActorSystems(configs, addresses);
         wire = new NodeWire(process, addresses, texts(), environment::wire);
         messages = new ClientMessages(definition, process);
-        reception = new ActorReception(systems, messages);
+        router = new ActorCommandRouter(systems, messages);
         database = new DatabaseCalls(this, environment.database());
         process.attach(this);
         environment.started(this);
@@ -110,14 +108,14 @@ final class NodeHost extends RemotingHost
             host.restartIfEnded();
             return null;
         }, ExecutionContext.fromExecutor(Runnable::run));
-        reception.connect(new ClientRefs(this, own.provider(), host::client));
+        router.connect(new ClientRefs(this, own.provider(), host::client));
         if (own == systems.clustered() && new RemotingSettings(own.settings().config()).seedNodes().isEmpty()) {
             environment.discover(this);
         }
     }
 
     String name() {
-        return machine.node.name();
+        return node().name();
     }
 
     @Override
@@ -132,7 +130,7 @@ final class NodeHost extends RemotingHost
 
     @Override
     public Map<String, StoredObject> durableData(String store) {
-        return environment.durableData(machine.node, store);
+        return environment.durableData(node(), store);
     }
 
     @Override
@@ -160,7 +158,7 @@ final class NodeHost extends RemotingHost
     @Override
     public void started(Object result) {
         wire.listen();
-        reception.choose(result);
+        router.choose(result);
     }
 
     @Override
@@ -184,7 +182,7 @@ final class NodeHost extends RemotingHost
     @Override
     public boolean shutDown() {
         List<ActorSystemImpl> running = systems.running();
-        running.forEach(system -> process.run(machine.node.endpoint(),
+        running.forEach(system -> process.run(node().endpoint(),
                 () -> CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason())));
         return !running.isEmpty();
     }
@@ -192,18 +190,18 @@ final class NodeHost extends RemotingHost
     @Override
     public void crashed() {
         environment.ended(this);
-        database.crashed(machine.node);
+        database.crashed(node());
     }
 
     @Override
     public boolean hasEntry() {
-        return reception.hasEntry();
+        return router.hasEntry();
     }
 
     /** Returns true for the ports of remoting and of Akka Management. */
     @Override
     public boolean usesPort(int number) {
-        return addresses.isRemoting(machine.node, number) || systems.running().stream()
+        return addresses.isRemoting(node(), number) || systems.running().stream()
                 .map(system -> system.settings().config().getConfig("akka"))
                 .anyMatch(config -> config.hasPath(MANAGEMENT_PORT)
                         && config.getString(MANAGEMENT_PORT).equals("" + number));
@@ -211,7 +209,7 @@ final class NodeHost extends RemotingHost
 
     @Override
     public boolean deliver(ArrivedCommand command, boolean arriving) {
-        return reception.deliver(command, arriving);
+        return router.deliver(command, arriving);
     }
 
     /** Records an actor that the application started with {@code systemActorOf}. */
@@ -235,7 +233,7 @@ final class NodeHost extends RemotingHost
                         || parent != null && mailbox(parent).actor().isApplication()
                 : !type.startsWith("akka.");
         String name = nameOf(name(), systems.prefix(cell.system().name()), path);
-        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(machine.node, name), application);
+        ActorIdentity actor = new ActorIdentity(cell, port.endpoint(node(), name), application);
         // Only the replicator directly below /system has the application's data. The others belong to sharding.
         boolean showsState = application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length();
         // Sharding has singletons and children of its own, but the application's may be wrapped in Akka's actors.
@@ -287,7 +285,7 @@ final class NodeHost extends RemotingHost
 
     @Override
     public Node node() {
-        return machine.node;
+        return process.node();
     }
 
     @Override
@@ -309,7 +307,7 @@ final class NodeHost extends RemotingHost
 
     @Override
     public void join(List<SystemAddress> members) {
-        process.run(machine.node.endpoint(),
+        process.run(node().endpoint(),
                 () -> MemberList.join(systems.clustered(), members.stream().map(Conversions::address).toList()));
     }
 
@@ -335,7 +333,7 @@ final class NodeHost extends RemotingHost
                 unique.add(running.unique);
             }
         }
-        boolean impaired = machine.node.wasSlow() || systems.clustered() != null
+        boolean impaired = node().wasSlow() || systems.clustered() != null
                 && CoordinatedShutdown.get(systems.clustered()).getShutdownReason().isPresent();
         return new ClusterView(members(), new ClusterView.Running(unique, dataCenter(),
                 () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, impaired);

@@ -64,7 +64,7 @@ public final class DatabaseCalls implements DatabaseAccess {
         }
         // Use a separate endpoint, so that answers can overtake messages that the actor sends to itself.
         Endpoint journal = port.endpoint(actor.node(), actor.name() + JOURNAL);
-        port.submit(new ServiceExchange(host.process(actor.node()), journal, host.texts().normalise(text), () -> {
+        port.submit(new ServiceExchange(host.process(actor.node()), journal, host.texts().normalize(text), () -> {
             Activity.current().beginHandler();
             arrives.run();
         }, fails));

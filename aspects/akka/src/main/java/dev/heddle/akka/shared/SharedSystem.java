@@ -139,7 +139,7 @@ public final class SharedSystem extends ScenarioSystem {
 
     @Override
     public String text(Object value) {
-        return host.texts().normalise(ObjectText.of(value));
+        return host.texts().normalize(ObjectText.of(value));
     }
 
     @Override

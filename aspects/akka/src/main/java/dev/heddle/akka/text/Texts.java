@@ -85,9 +85,9 @@ public final class Texts {
     /** Returns the text of a snapshot. */
     public String text(Object state) {
         if (state instanceof CustomText known) {
-            return normalise(known.text());
+            return normalize(known.text());
         }
-        return normalise(custom == null ? ObjectText.of(state) : custom(state));
+        return normalize(custom == null ? ObjectText.of(state) : custom(state));
     }
 
     /**
@@ -176,7 +176,7 @@ public final class Texts {
     }
 
     /** Removes the parts of a text that differ between runs. */
-    public String normalise(String text) {
+    public String normalize(String text) {
         if (text == null) {
             return "null";
         }

@@ -3,7 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.api.internal.ProcessView;
 
 /** The part of a plug-in that lives in one process. The defaults describe a process without a plug-in. */
-public interface Resident {
+public interface ProcessPlugin {
 
     /** Returns true once the application has started the library. */
     default boolean isActive() {

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * The entry point of one process for clients' commands. A request goes to the HTTP server, and any other command to an
  * actor. A command waits until the application can take it.
  */
-final class Reception {
+final class CommandRouter {
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -36,7 +36,7 @@ final class Reception {
     private final List<ArrivedCommand> waiting = new ArrayList<>();
     private boolean open;
 
-    Reception(ProcessHost host, Definition scenario) {
+    CommandRouter(ProcessHost host, Definition scenario) {
         this.host = host;
         this.scenario = scenario;
         process = host.process();
@@ -68,9 +68,9 @@ final class Reception {
         HttpCommand request = command.path().isEmpty()
                 ? HttpCommand.of(command.contents().apply(scenario.clientCommands().nobody()))
                 : null;
-        if (request != null && (!host.resident.hasEntry() || !serverPorts().isEmpty())) {
+        if (request != null && (!host.plugin.hasEntry() || !serverPorts().isEmpty())) {
             request(command, request);
-        } else if (!host.resident.deliver(command, arriving)) {
+        } else if (!host.plugin.deliver(command, arriving)) {
             retry(command, "an actor " + (command.path().isEmpty() ? "system" : "at /" + command.path()));
         }
     }
@@ -113,7 +113,7 @@ final class Reception {
     }
 
     private List<Integer> serverPorts() {
-        return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !host.resident.usesPort(one))
+        return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !host.plugin.usesPort(one))
                 .toList();
     }
 

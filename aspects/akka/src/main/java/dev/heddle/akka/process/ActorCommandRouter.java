@@ -15,14 +15,14 @@ import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.system.process.ArrivedCommand;
 import dev.heddle.system.process.ClientMessages;
-import dev.heddle.system.process.Resident;
+import dev.heddle.system.process.ProcessPlugin;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
 /** The router of clients' commands to the actors of one process. */
-final class ActorReception {
+final class ActorCommandRouter {
 
     private final ActorSystems systems;
     private final ClientMessages messages;
@@ -30,7 +30,7 @@ final class ActorReception {
     /** The actor that the scenario has chosen for commands, or null. */
     private ActorRef entry;
 
-    ActorReception(ActorSystems systems, ClientMessages messages) {
+    ActorCommandRouter(ActorSystems systems, ClientMessages messages) {
         this.systems = systems;
         this.messages = messages;
     }
@@ -60,7 +60,7 @@ final class ActorReception {
         return entry != null;
     }
 
-    /** See {@link Resident#deliver}. */
+    /** See {@link ProcessPlugin#deliver}. */
     boolean deliver(ArrivedCommand command, boolean arriving) {
         InternalActorRef receiver = receiver(command.path());
         if (receiver != null) {

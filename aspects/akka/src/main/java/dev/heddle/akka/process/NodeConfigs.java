@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.Objects;
 
 /** The configurations that a node's processes of one class path have used. */
-final class Machine {
+final class NodeConfigs {
 
     /**
      * The number of configurations that are kept. The limit is needed because an application may have a different
@@ -68,7 +68,7 @@ final class Machine {
         }
     }
 
-    Machine(Node node, Config overrides) {
+    NodeConfigs(Node node, Config overrides) {
         this.node = node;
         this.overrides = overrides;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * same constants, so only one of them holds the lock at a time. The lock covers all classes of a loader, because two
  * simulations could otherwise wait for each other in initializers that form a cycle.
  */
-final class FirstUse {
-    private static final Map<ClassLoader, FirstUse> ALL = Collections.synchronizedMap(new WeakHashMap<>());
+final class InitializerLock {
+    private static final Map<ClassLoader, InitializerLock> ALL = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
      * The time without progress after which a user goes on without this lock. The owner may be waiting for a real lock
@@ -26,13 +26,13 @@ final class FirstUse {
     private int initializers;
     private volatile long lastProgressNanos;
 
-    static FirstUse of(ClassLoader loader) {
-        return ALL.computeIfAbsent(loader, unknown -> new FirstUse());
+    static InitializerLock of(ClassLoader loader) {
+        return ALL.computeIfAbsent(loader, unknown -> new InitializerLock());
     }
 
     /** Waits until no other user is in such an initializer. Returns true if the user has got the lock. */
-    boolean begin(Object user) {
-        while (!tryBegin(user)) {
+    boolean acquire(Object user) {
+        while (!tryAcquire(user)) {
             if (WallClock.nanos() - lastProgressNanos > PATIENCE_NANOS) {
                 return false;
             }
@@ -41,7 +41,7 @@ final class FirstUse {
         return true;
     }
 
-    private synchronized boolean tryBegin(Object user) {
+    private synchronized boolean tryAcquire(Object user) {
         if (owner == null || owner == user) {
             owner = user;
             initializers++;
@@ -50,7 +50,7 @@ final class FirstUse {
         return owner == user;
     }
 
-    synchronized void end() {
+    synchronized void release() {
         owner = --initializers == 0 ? null : owner;
         lastProgressNanos = WallClock.nanos();
     }
