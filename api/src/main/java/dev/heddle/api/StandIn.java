@@ -91,7 +91,7 @@ public final class StandIn<T> implements Service<T> {
             throws Throwable {
         Runnable end = caller.withoutPreemption();
         try {
-            caller.process().jvm().ignoreRacesIn(instance().getClass());
+            caller.process().jvm().races().ignoreIn(instance().getClass());
             return Internals.call(method, instance(), arguments);
         } finally {
             end.run();

@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.rewriting.EnumConstants;

@@ -119,9 +119,8 @@ final class DeadlockDetector {
     private List<SimulatedThread> stuck(ThreadPoolExecutor executor) {
         List<SimulatedThread> threads = waitingForever(thread -> thread.executor == executor);
         boolean stuck = threads.stream().anyMatch(thread -> thread.feedsExecutor)
-                && threads.size() == threads.get(0).process.started.stream()
-                        .filter(thread -> thread.executor == executor && thread.state != SimulatedThread.State.ENDED)
-                        .count()
+                && threads.size() == threads.get(0).process.threads.live()
+                        .filter(thread -> thread.executor == executor).count()
                 && jvm.observe(() -> !executor.getQueue().isEmpty());
         return stuck ? threads : List.of();
     }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.harness.random.Mix64;
 import java.util.ArrayList;
 import java.util.List;

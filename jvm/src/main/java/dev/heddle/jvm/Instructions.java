@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.log.Note;
@@ -23,7 +24,7 @@ import java.util.WeakHashMap;
 /** The methods that rewritten code calls at instructions other than calls. */
 public final class Instructions {
     /** The loaders of the classes whose shared initializers have failed. */
-    static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
+    private static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
             Collections.newSetFromMap(new WeakHashMap<>()));
 
     private Instructions() {}
@@ -130,6 +131,11 @@ public final class Instructions {
     public static void failInitializer(Class<?> type) {
         SimulatedJvm.outside(() -> BROKEN_LOADERS.add(type.getClassLoader()));
         endInitializer();
+    }
+
+    /** Returns true if a class of this loader stays unusable, because its initializer has failed. */
+    public static boolean hasBrokenClass(ClassLoader loader) {
+        return BROKEN_LOADERS.contains(loader);
     }
 
     /** Called before a {@code catch} or {@code finally} block, which must not run if its node has crashed. */

@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;

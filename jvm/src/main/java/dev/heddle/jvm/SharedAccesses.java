@@ -169,7 +169,7 @@ final class SharedAccesses {
             if (waiting != null && waiting.target() == access.target() && other.process == thread.process
                     && areUnlocked(waiting, access) && conflict(thread, waiting, access) && other.nextAccess == waiting
                     && reported.add(List.of(other.preemptedAtStep, place, access.action()))) {
-                SimulatedJvm.runOutside(() -> jvm.raced(new DataRace(thread.process.node().name(),
+                SimulatedJvm.runOutside(() -> jvm.races().report(new DataRace(thread.process.node().name(),
                         access.subject() + unsafe.origin(access.target()).map(" (created at %s)"::formatted).orElse(""),
                         waiting.isHarmful() && access.isHarmful(),
                         List.of(Frames.side(other, waiting.action()), Frames.side(thread, access.action())))));

@@ -1,10 +1,9 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.jvm.race.RaceReports;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.invariant.DataRace;
-import dev.heddle.harness.library.ProjectSettings;
-import dev.heddle.harness.library.ProjectSettings.FailingRaces;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.PrintedText;
@@ -19,20 +18,14 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.jvm.rewriting.JdkRewriter;
-import dev.heddle.jvm.rewriting.Memory;
-import dev.heddle.jvm.rewriting.RewriterOwner;
-import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The processes and threads of one world. Only one of their threads runs at any time. */
@@ -54,8 +47,7 @@ public final class SimulatedJvm {
 
     private boolean sharesDatabase;
     private Object attachment;
-    private Consumer<DataRace> onRace;
-    private final Set<String> withoutRaces = new HashSet<>();
+    private final RaceReports races;
 
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess[] latest;
@@ -82,18 +74,21 @@ public final class SimulatedJvm {
         machines.add(new SimulatedMachine(this, null));
         tcp = new TcpNetwork(port, world.nodes());
         accesses = new SharedAccesses(this);
-        onRace = port::raced;
+        races = new RaceReports(port, loader);
         background = new SimulatedProcess(this, null, statics);
         observed = background;
         beginAt(StartDate.DEFAULT);
         PrintedText.capture();
         port.log().source(SimulatedThread::currentOwner);
+        port.log().notes().locateBy(this::siteOfNote);
+    }
+
+    private Note.Site siteOfNote() {
+        Endpoint owner = SimulatedThread.currentOwner();
         // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
-        port.log().notes().locateBy(() -> SimulatedThread.currentOwner() != null
-                && !SimulatedThread.currentOwner().node().isServer()
-                && (world.cluster().ranApplication() || accesses.notes.hasAny())
-                        ? Frames.site(SimulatedProcess.current()::isApplication)
-                        : Note.Site.NONE);
+        boolean inApplication = owner != null && !owner.node().isServer()
+                && (world.cluster().ranApplication() || accesses.notes.hasAny());
+        return inApplication ? Frames.site(SimulatedProcess.current()::isApplication) : Note.Site.NONE;
     }
 
     /** Runs the code that defines a scenario. It sees the clock at the beginning of an execution. */
@@ -122,25 +117,9 @@ public final class SimulatedJvm {
         return carrier == null ? code.get() : carrier.jvm.observe(code);
     }
 
-    /** Returns true if a class of this loader stays unusable, because its initializer has failed. */
-    public static boolean hasBrokenClass(ClassLoader loader) {
-        return Instructions.BROKEN_LOADERS.contains(loader);
-    }
-
-    /** Looks up the fields of the JDK that threads need. Throws an error whose cause names a missing field. */
-    public static void findFields() {
-        try {
-            for (Class<?> type : List.of(Carrier.class, DeadlockDetector.class, RealThread.class)) {
-                MethodHandles.lookup().ensureInitialized(type);
-            }
-        } catch (IllegalAccessException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    /** Returns an object of a class without running a constructor. */
-    public static Object allocate(Class<?> type) {
-        return Memory.UNSAFE.allocateInstance(type);
+    /** Returns the classes of this package whose initializers look up fields of the JDK. */
+    public static List<Class<?>> usersOfJdkFields() {
+        return List.of(Carrier.class, DeadlockDetector.class, RealThread.class);
     }
 
     /** Sets the time that the wall clocks show when an execution begins, unless the world's options have one. */
@@ -294,28 +273,8 @@ public final class SimulatedJvm {
         return preempted > 0;
     }
 
-    /** Passes the data races that count as failures to a handler, instead of the engine. */
-    public void onRace(Consumer<DataRace> handler) {
-        onRace = handler;
-    }
-
-    /** Ignores the races whose accesses are all in the code of a class, such as the futures of a stand-in. */
-    public void ignoreRacesIn(Class<?> type) {
-        withoutRaces.add(type.getName());
-    }
-
-    void raced(DataRace race) {
-        if (race.sides().stream().allMatch(
-                side -> !side.stack().isEmpty() && withoutRaces.contains(side.stack().get(0).getClassName()))) {
-            return;
-        }
-        ProjectSettings settings = loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT;
-        if (settings.failOnRaces() == FailingRaces.ALL
-                || settings.failOnRaces() == FailingRaces.HARMFUL && race.harmful()) {
-            onRace.accept(race);
-        } else {
-            port.remark(race.remark());
-        }
+    public RaceReports races() {
+        return races;
     }
 
     /** Releases the objects of the application that only the search for races still refers to. */
@@ -396,7 +355,7 @@ public final class SimulatedJvm {
         background.releaseResources();
         machines.forEach(SimulatedMachine::reset);
         accesses.reset();
-        withoutRaces.clear();
+        races.reset();
         background.statics = statics;
         observed = background;
     }

@@ -29,14 +29,7 @@ public final class SimulatedProcess {
     /** The virtual time within which a missing peer has to appear; see {@link #expectPeer}. */
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
-    /** The threads that the application has started. */
-    final List<SimulatedThread> started = new ArrayList<>();
-    /** The number of {@link #started} threads that have not ended, now and at its highest. */
-    int liveThreads;
-    int peakThreads;
-
-    /** The thread of {@link #startMain}, or null. */
-    SimulatedThread main;
+    final ApplicationThreads threads;
     private final List<Resource> resources = new ArrayList<>();
     StaticState statics;
     ClassLoader loader;
@@ -76,6 +69,7 @@ public final class SimulatedProcess {
         this.jvm = jvm;
         this.node = node;
         this.statics = statics;
+        threads = new ApplicationThreads(this);
         loader = jvm.loader;
         startNanos = jvm.port.nowNanos();
         incarnation = node == null ? 0 : node.incarnation();
@@ -103,8 +97,7 @@ public final class SimulatedProcess {
 
     /** Returns true if a thread that the application has started still runs, and keeps a JVM from ending. */
     public boolean hasThreads() {
-        return started.stream()
-                .anyMatch(thread -> thread.state != SimulatedThread.State.ENDED && thread.outlastsMain());
+        return threads.live().anyMatch(threads::outlastsMain);
     }
 
     /** Returns the adapter's object for this process, or null. */
@@ -273,8 +266,7 @@ public final class SimulatedProcess {
      * even if the application has a handler. Must be the last action of a step.
      */
     public void startMain(Runnable code) {
-        main = new SimulatedThread(this, "main");
-        main.startAsMain(code);
+        threads.startMain(code);
     }
 
     /** Runs code like {@link #run}, but returns its result and passes on its exceptions. */
@@ -342,10 +334,7 @@ public final class SimulatedProcess {
 
     void end() {
         ended = true;
-        for (SimulatedThread thread : started) {
-            thread.forget();
-        }
-        started.clear();
+        threads.clear();
         releaseResources();
     }
 

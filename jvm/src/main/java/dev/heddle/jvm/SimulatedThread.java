@@ -11,8 +11,6 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Note;
-import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.race.Access;
 import java.util.ArrayList;
@@ -32,8 +30,7 @@ public final class SimulatedThread {
     /** A wait of more than 70 years counts as endless, because its deadline could overflow. */
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
-    /** A thread that has waited more often probably waits in a loop. */
-    private static final int FEW_WAITS = 5;
+    
 
     /** The state of a thread, including the reason why it waits. */
     enum State {
@@ -128,7 +125,7 @@ public final class SimulatedThread {
         attachment = value;
     }
 
-    // ---- beginning and end ----
+    // ---- workers ----
 
     /** Lets a worker run on the calling thread. */
     void mount(Carrier on, Endpoint actor) {
@@ -150,90 +147,12 @@ public final class SimulatedThread {
         real.giveBack();
     }
 
-    /** Registers a new thread of the application. The real thread starts only when the engine chooses it. */
-    void start(Thread thread) {
-        register(thread);
-        String label = name.isEmpty() ? "thread" : StableText.of(name).replaceAll("\\s", "_");
-        owner = process.jvm.port.endpoint(process.node(), process.node().name() + "/" + label);
-        process.jvm.becomesConcurrent();
-        process.track("threads", new Started());
-        process.jvm.port.ready(new NamedTask.ThreadStart(owner), this::resume);
-    }
-
-    /** A thread of the application as something that can leak. All threads of a bounded pool count as one. */
-    private final class Started implements Census.Item {
-
-        @Override
-        public boolean exists() {
-            return state != State.ENDED && (executor == null || executor.getCorePoolSize() == 0
-                    || process.started.stream().takeWhile(other -> other != SimulatedThread.this)
-                            .noneMatch(other -> other.executor == executor && other.state != State.ENDED));
-        }
-
-        @Override
-        public boolean expires() {
-            return !waitsForever() && (executor == null ? suspensions < FEW_WAITS : executor.getCorePoolSize() == 0);
-        }
-    }
-
-    /** Hands the current step to a new main thread, which works for its node. */
-    void startAsMain(Runnable code) {
-        Thread thread = new Thread(null, code, name, 0, false);
-        thread.setDaemon(false);
-        thread.setContextClassLoader(process.loader);
-        IdentityHashes.assign(thread, process.statics.seed());
-        register(thread);
-        owner = process.node().endpoint();
-        resume();
-    }
-
-    private void register(Thread thread) {
-        interrupted = thread.isInterrupted();
-        carrier = Carrier.add(thread, process.jvm);
-        carrier.jvm = process.jvm;
-        carrier.mounted = this;
-        carrier.running = this;
-        process.started.add(this);
-        process.peakThreads = Math.max(process.peakThreads, ++process.liveThreads);
-    }
-
     /** Returns true for a thread of the application, and false for a worker. */
     boolean isApplicationThread() {
         return real.isApplicationThread();
     }
 
-    /** Returns true if this thread of the application keeps its process alive after the main method has returned. */
-    boolean outlastsMain() {
-        return this != process.main && !carrier.thread.isDaemon();
-    }
-
-    /** Called on a thread of the application when its code has ended. */
-    void exit() {
-        try {
-            process.jvm.runDeferred();
-        } catch (HookError error) {
-            process.jvm.world.threads().fail(error);
-        }
-        state = State.ENDED;
-        process.liveThreads--;
-        if (process.isAlive() && outlastsMain()) {
-            process.onThreadEnd.run();
-        }
-        process.jvm.locks.notifyWaiters(process.jvm, carrier.thread, true);
-        process.jvm.locks.ended(this);
-        carrier.running = null;
-        carrier.jvm = null;
-        real.leaveGroup();
-        process.jvm.world.threads().leave();
-    }
-
-    /** Forgets a thread of the application whose process has ended. */
-    void forget() {
-        Carrier.remove(carrier);
-        if (state == State.NEW) {
-            RealThread.neverStarts(carrier.thread);
-        }
-    }
+    // ---- failures and races ----
 
     /** Reports an exception that has ended the thread's code. */
     void uncaught(Throwable thrown) {
@@ -291,7 +210,7 @@ public final class SimulatedThread {
         SimulatedJvm.runOutside(() -> {
             DataRace.Side side = Frames.side(this, action);
             if (!side.stack().isEmpty()) {
-                process.jvm.raced(new DataRace(process.node().name(), subject, true, List.of(side)));
+                process.jvm.races().report(new DataRace(process.node().name(), subject, true, List.of(side)));
             }
         });
     }
@@ -410,7 +329,7 @@ public final class SimulatedThread {
     }
 
     /** Hands the current step to this thread, unless it still needs a lock. */
-    private void resume() {
+    void resume() {
         SimulatedJvm jvm = process.jvm;
         if (lock != null && jvm.locks.holder(lock) != null) {
             state = State.BLOCKED;

@@ -34,7 +34,7 @@ public final class ThreadCalls {
             throw new ProcessEnded();
         } else {
             carrier.dependsOnProcess();
-            new SimulatedThread(carrier.running.process, thread.getName()).start(thread);
+            carrier.running.process.threads.start(thread);
         }
     }
 
@@ -51,7 +51,7 @@ public final class ThreadCalls {
     public static void beforeExit() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.exit();
+            thread.process.threads.exit(thread);
         }
     }
 
@@ -69,7 +69,7 @@ public final class ThreadCalls {
             handler = own.process.defaultHandler;
         }
         try {
-            if (handler == null || own == own.process.main || thrown instanceof VirtualMachineError) {
+            if (handler == null || own.process.threads.isMain(own) || thrown instanceof VirtualMachineError) {
                 if (own.process.errorStream != null && !(thrown instanceof VirtualMachineError)) {
                     own.process.errorStream.print("Exception in thread \"" + name(thread) + "\" ");
                     thrown.printStackTrace(own.process.errorStream);

@@ -41,7 +41,7 @@ public final class ThreadListCalls {
                 .filter(thread -> thread.process == process && !thread.isApplicationThread())
                 .sorted(Comparator.comparing(thread -> thread.name));
         // A worker may run within the code of another thread. Only the innermost one occupies their real thread.
-        return Stream.concat(workers, process.started.stream())
+        return Stream.concat(workers, process.threads.live())
                 .filter(thread -> thread.state != SimulatedThread.State.ENDED && thread.carrier.mounted == thread)
                 .map(thread -> thread.carrier.thread).toList();
     }
@@ -101,12 +101,12 @@ public final class ThreadListCalls {
     /** Returns the peak of the application's threads and the main thread, or the present count if that is larger. */
     @Intercept.Body(BEAN + "getPeakThreadCount?")
     public static int peakCount() {
-        return Math.max(count(), process().peakThreads + 1);
+        return Math.max(count(), process().threads.peakCount() + 1);
     }
 
     @Intercept.Body(BEAN + "getTotalStartedThreadCount?")
     public static long startedCount() {
-        return Math.max(count(), process().started.size() + 1);
+        return Math.max(count(), process().threads.startedCount() + 1);
     }
 
     @Intercept.Body(BEAN + "getAllThreadIds?")

@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import dev.heddle.jvm.Instructions;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.MissingClass;
 import dev.heddle.harness.library.SpecialCase;
@@ -190,7 +191,7 @@ public final class TargetClassPath implements AutoCloseable {
         return Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getContextClassLoader() == loader)
                 && loader.programs.values().stream().allMatch(TargetClassPath::isReusable)
-                && !SimulatedJvm.hasBrokenClass(loader)
+                && !Instructions.hasBrokenClass(loader)
                 && loader.code.application.stream().noneMatch(LastingState::isIn);
     }
 

@@ -40,7 +40,6 @@ import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.io.FileDescriptor;
 import java.lang.instrument.Instrumentation;
-import java.lang.invoke.MethodHandles;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +155,7 @@ public final class Agent {
     /** Initializes the classes that look up fields of the JDK, so that a missing field is noticed at once. */
     private static void findFields() {
         try {
-            SimulatedJvm.findFields();
+            SimulatedJvm.usersOfJdkFields().forEach(Agent::initialize);
             initialize(RandomCalls.class, Descriptors.class, MappedMemory.class, NativeBytes.class);
             FILES.forEach(Agent::initialize);
         } catch (ExceptionInInitializerError e) {
@@ -187,9 +186,9 @@ public final class Agent {
     private static void initialize(Class<?>... types) {
         try {
             for (Class<?> type : types) {
-                MethodHandles.lookup().ensureInitialized(type);
+                Class.forName(type.getName(), true, type.getClassLoader());
             }
-        } catch (IllegalAccessException e) {
+        } catch (ClassNotFoundException e) {
             throw new AssertionError(e);
         }
     }

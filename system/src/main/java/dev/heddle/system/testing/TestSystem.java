@@ -72,7 +72,7 @@ final class TestSystem implements TargetSystem {
         world.deviations().enable();
         world.history().watch(this::created);
         jvm = new SimulatedJvm(world, program.loader(), initial);
-        jvm.onRace(this::raced);
+        jvm.races().onFailure(this::raced);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.heddle.akka.persistence;
 
+import dev.heddle.jvm.rewriting.Memory;
 import akka.actor.ExtendedActorSystem;
 import akka.persistence.query.ReadJournalProvider;
 import com.typesafe.config.Config;
 import dev.heddle.api.internal.reflection.Internals;
-import dev.heddle.jvm.SimulatedJvm;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -53,7 +53,7 @@ final class ReadJournals {
                 .filter(type -> Stream.of(type.getInterfaces()).anyMatch(one -> one.getName().startsWith(PACKAGE)))
                 .findFirst().orElse(null);
         if (own != null) {
-            return SimulatedJvm.allocate(own);
+            return Memory.UNSAFE.allocateInstance(own);
         }
         return proxy(INTERFACES.stream().<Class<?>>map(one -> load(PACKAGE + one.formatted(api)))
                 .filter(Objects::nonNull).toList(),

@@ -1,6 +1,5 @@
-package dev.heddle.jvm;
+package dev.heddle.jvm.rewriting;
 
-import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -16,7 +15,7 @@ import org.objectweb.asm.Opcodes;
  * @param kind the first letter of the field's descriptor
  * @param constant the constant that has the field, or null for a static field
  */
-record Variable(Class<?> owner, String name, int access, char kind, Object constant) {
+public record Variable(Class<?> owner, String name, int access, char kind, Object constant) {
     private static final String PRIMITIVE_KINDS = "ZBSCIFJD";
     private static final List<Class<?>> PRIMITIVES = List.of(
             boolean.class, byte.class, short.class, char.class, int.class, float.class, long.class, double.class);
@@ -24,32 +23,32 @@ record Variable(Class<?> owner, String name, int access, char kind, Object const
     /**
      * Returns the variables that a class declares.
      *
-     * @param layout see {@link dev.heddle.jvm.rewriting.StaticFields#LAYOUT}
+     * @param layout see {@link StaticFields#LAYOUT}
      * @param constant a constant to return its fields, or null to return the static fields
      */
-    static List<Variable> parse(Class<?> owner, String layout, Object constant) {
+    public static List<Variable> parse(Class<?> owner, String layout, Object constant) {
         return Stream.of(layout.split(";")).filter(entry -> !entry.isEmpty()).map(entry -> entry.split(" ", 3))
                 .map(parts -> new Variable(owner, parts[2], Integer.parseInt(parts[0]), parts[1].charAt(0), constant))
                 .filter(variable -> Modifier.isStatic(variable.access) == (constant == null)).toList();
     }
 
-    Object newCell() {
+    public Object newCell() {
         int primitive = PRIMITIVE_KINDS.indexOf(kind);
         return primitive < 0 ? new Object[1] : Array.newInstance(PRIMITIVES.get(primitive), 1);
     }
 
-    boolean isFinal() {
+    public boolean isFinal() {
         // Scala 2.12 does not declare the field of a singleton object as final.
         return Modifier.isFinal(access) || name.equals("MODULE$");
     }
 
     /** Returns true for an array that a compiler generates for an enum or a switch, which is never changed. */
-    boolean isTable() {
+    public boolean isTable() {
         return (owner.isEnum() || owner.isSynthetic()) && (access & Opcodes.ACC_SYNTHETIC) != 0 && kind == '[';
     }
 
     /** Writes a value into the real field, for classes that are not rewritten. */
-    void writeRealField(Object value) {
+    public void writeRealField(Object value) {
         Field field;
         try {
             field = owner.getDeclaredField(name);

@@ -1,0 +1,141 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.Census;
+import java.util.ArrayList;
+import java.util.List;
+import dev.heddle.jvm.SimulatedThread.State;
+import java.util.stream.Stream;
+
+/** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */
+final class ApplicationThreads {
+    /** A thread that has waited more often probably waits in a loop. */
+    private static final int FEW_WAITS = 5;
+
+    private final SimulatedProcess process;
+    private final SimulatedJvm jvm;
+    private final List<SimulatedThread> started = new ArrayList<>();
+    /** The thread of {@link #startMain}, or null. */
+    private SimulatedThread main;
+    private int liveCount;
+    private int peakCount;
+
+    ApplicationThreads(SimulatedProcess process) {
+        this.process = process;
+        jvm = process.jvm;
+    }
+
+    /** Registers a new thread. The real thread starts only when the engine chooses it. */
+    void start(Thread real) {
+        SimulatedThread thread = register(real);
+        String label = thread.name.isEmpty() ? "thread" : StableText.of(thread.name).replaceAll("\\s", "_");
+        thread.owner(jvm.port.endpoint(process.node(), process.node().name() + "/" + label));
+        jvm.becomesConcurrent();
+        process.track("threads", new Started(thread));
+        jvm.port.ready(new NamedTask.ThreadStart(thread.owner()), thread::resume);
+    }
+
+    /** Hands the current step to a new main thread, which works for its node. */
+    void startMain(Runnable code) {
+        Thread real = new Thread(null, code, "main", 0, false);
+        real.setDaemon(false);
+        real.setContextClassLoader(process.loader);
+        IdentityHashes.assign(real, process.statics.seed());
+        main = register(real);
+        main.owner(process.node().endpoint());
+        main.resume();
+    }
+
+    private SimulatedThread register(Thread real) {
+        SimulatedThread thread = new SimulatedThread(process, real.getName());
+        thread.interrupted = real.isInterrupted();
+        thread.carrier = Carrier.add(real, jvm);
+        thread.carrier.jvm = jvm;
+        thread.carrier.mounted = thread;
+        thread.carrier.running = thread;
+        started.add(thread);
+        peakCount = Math.max(peakCount, ++liveCount);
+        return thread;
+    }
+
+    /** Called on a thread when its code has ended. */
+    void exit(SimulatedThread thread) {
+        try {
+            jvm.runDeferred();
+        } catch (HookError error) {
+            jvm.world.threads().fail(error);
+        }
+        thread.state = State.ENDED;
+        liveCount--;
+        if (process.isAlive() && outlastsMain(thread)) {
+            process.onThreadEnd.run();
+        }
+        jvm.locks.notifyWaiters(jvm, thread.carrier.thread, true);
+        jvm.locks.ended(thread);
+        thread.carrier.running = null;
+        thread.carrier.jvm = null;
+        thread.real.leaveGroup();
+        jvm.world.threads().leave();
+    }
+
+    /** Forgets all threads, because the process has ended. */
+    void clear() {
+        for (SimulatedThread thread : started) {
+            Carrier.remove(thread.carrier);
+            if (thread.state == State.NEW) {
+                RealThread.neverStarts(thread.carrier.thread);
+            }
+        }
+        started.clear();
+    }
+
+    /** Returns the threads that have not ended, in the order of their starts. */
+    Stream<SimulatedThread> live() {
+        return started.stream().filter(thread -> thread.state != State.ENDED);
+    }
+
+    boolean isMain(SimulatedThread thread) {
+        return thread == main;
+    }
+
+    /** Returns true if a thread keeps its process alive after the main method has returned. */
+    boolean outlastsMain(SimulatedThread thread) {
+        return !isMain(thread) && !thread.carrier.thread.isDaemon();
+    }
+
+    int startedCount() {
+        return started.size();
+    }
+
+    /** Returns the largest number of threads that were alive at once. */
+    int peakCount() {
+        return peakCount;
+    }
+
+    /** A thread as something that can leak. All threads of a bounded pool count as one. */
+    private final class Started implements Census.Item {
+        private final SimulatedThread thread;
+
+        Started(SimulatedThread thread) {
+            this.thread = thread;
+        }
+
+        @Override
+        public boolean exists() {
+            return thread.state != State.ENDED && (!isInBoundedPool()
+                    || live().takeWhile(other -> other != thread)
+                            .noneMatch(other -> other.executor == thread.executor));
+        }
+
+        @Override
+        public boolean expires() {
+            return !thread.waitsForever()
+                    && (thread.executor == null ? thread.suspensions < FEW_WAITS : !isInBoundedPool());
+        }
+
+        private boolean isInBoundedPool() {
+            return thread.executor != null && thread.executor.getCorePoolSize() > 0;
+        }
+    }
+}
