@@ -270,7 +270,7 @@ final class ClassStatics {
             own.waiting.stream().filter(thread -> thread.state == SimulatedThread.State.PARKED)
                     .forEach(SimulatedThread::wake);
         }
-        SimulatedJvm.outside(() -> initialized(own, carrier != null));
+        SimulatedJvm.runOutside(() -> initialized(own, carrier != null));
         return cells;
     }
 
@@ -279,7 +279,7 @@ final class ClassStatics {
      *
      * @param watched false if the initializer ran outside of a simulation, so that its effects are unknown
      */
-    private Void initialized(Initialization own, boolean watched) {
+    private void initialized(Initialization own, boolean watched) {
         own.initial = Stream.of(own.cells).map(cell -> Array.get(cell, 0)).toArray();
         for (int i = 0; !differs && i < variables.size(); i++) {
             variables.get(i).writeRealField(own.initial[i]);
@@ -296,7 +296,6 @@ final class ClassStatics {
         if (constantCells == null && defined != null && defined.initial != null) {
             copyAssignments(defined, own);
         }
-        return null;
     }
 
     private boolean areImmutable(Initialization own) {

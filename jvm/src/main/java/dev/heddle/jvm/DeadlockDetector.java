@@ -5,12 +5,10 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.rewriting.Memory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -20,7 +18,6 @@ import java.util.stream.Collectors;
  * them.
  */
 final class DeadlockDetector {
-    private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /**
      * The virtual time for which a pool has to be stuck before it is reported. The delay is needed because something
      * other than the pool's own work may still wake its threads.
@@ -31,13 +28,6 @@ final class DeadlockDetector {
 
     DeadlockDetector(SimulatedJvm jvm) {
         this.jvm = jvm;
-    }
-
-    /** Returns the real thread that holds a lock of {@code java.util.concurrent}, or null. */
-    static Thread ownerOf(Object blocker) {
-        return blocker instanceof AbstractOwnableSynchronizer
-                ? (Thread) Memory.UNSAFE.getReference(blocker, OWNER)
-                : null;
     }
 
     /** Called when a thread has begun to wait. */
@@ -52,17 +42,21 @@ final class DeadlockDetector {
             next = awaitedBy(next);
         }
         if (next == thread) {
-            report(cycle, "cycle", cycle.stream()
-                    .map(one -> (one != awaitedBy(one) && one.owner() == awaitedBy(one).owner()
-                            ? "one thread of " + one.owner() + " waits for another"
-                            : one.owner() + " waits for " + awaitedBy(one).owner()) + place(one))
-                    .collect(Collectors.joining(", and ")));
+            report(cycle, "cycle", cycle.stream().map(this::describeWait).collect(Collectors.joining(", and ")));
         } else if (thread.pool != null) {
             suspect(thread.pool);
         } else if (thread.executor != null) {
             ThreadPoolExecutor executor = thread.executor;
             watch(thread.process, "the pool of " + thread.owner(), () -> stuck(executor));
         }
+    }
+
+    private String describeWait(SimulatedThread thread) {
+        SimulatedThread awaited = awaitedBy(thread);
+        String wait = thread != awaited && thread.owner() == awaited.owner()
+                ? "one thread of " + thread.owner() + " waits for another"
+                : thread.owner() + " waits for " + awaited.owner();
+        return wait + place(thread);
     }
 
     /** Returns true if a thread is in a cycle of threads that wait for each other's locks, even with a timeout. */
@@ -84,7 +78,7 @@ final class DeadlockDetector {
         return switch (thread.state) {
             case BLOCKED -> jvm.locks.holder(thread.lock);
             case WAITING -> joins(thread) ? SimulatedThread.on((Thread) thread.lock) : null;
-            default -> SimulatedThread.on(ownerOf(thread.blocker));
+            default -> SimulatedThread.on(RealThread.ownerOf(thread.blocker));
         };
     }
 

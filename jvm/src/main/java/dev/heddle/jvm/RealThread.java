@@ -72,7 +72,7 @@ final class RealThread implements ExecutionThreads.Waiter {
         Carrier carrier = simulated.carrier;
         swapLocals();
         passLocks(carrier.thread, IDLE_WORKER);
-        if (Thread.interrupted() != lenderInterrupted || lenderInterrupted) {
+        if (Thread.interrupted() || lenderInterrupted) {
             UNSAFE.putBoolean(carrier.thread, INTERRUPTED, lenderInterrupted);
         }
         carrier.mounted = outerMounted;
@@ -84,6 +84,13 @@ final class RealThread implements ExecutionThreads.Waiter {
         if (simulated.carrier.thread.getContextClassLoader() != loader) {
             simulated.carrier.thread.setContextClassLoader(loader);
         }
+    }
+
+    /** Returns the real thread that holds a lock of {@code java.util.concurrent}, or null. */
+    static Thread ownerOf(Object blocker) {
+        return blocker instanceof AbstractOwnableSynchronizer
+                ? (Thread) UNSAFE.getReference(blocker, OWNER)
+                : null;
     }
 
     /** Records that the running thread has taken or released a lock. */

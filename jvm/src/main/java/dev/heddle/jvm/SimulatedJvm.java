@@ -119,7 +119,7 @@ public final class SimulatedJvm {
 
     /** Returns the classes of this package whose initializers look up fields of the JDK. */
     public static List<Class<?>> usersOfJdkFields() {
-        return List.of(Carrier.class, DeadlockDetector.class, RealThread.class);
+        return List.of(Carrier.class, RealThread.class);
     }
 
     /** Sets the time that the wall clocks show when an execution begins, unless the world's options have one. */

@@ -48,7 +48,7 @@ public final class WaitCalls {
         if (thread.blocker == null || thread.blocker.getClass().getEnclosingClass() != ReentrantLock.class) {
             return false;
         }
-        Thread owner = DeadlockDetector.ownerOf(thread.blocker);
+        Thread owner = RealThread.ownerOf(thread.blocker);
         if (owner == null) {
             // A lock may be free while the first thread in its queue has not had its turn.
             SimulatedThread first =
@@ -83,7 +83,7 @@ public final class WaitCalls {
     private static void requireFreeIfObserving(Object lock) {
         Carrier carrier = Carrier.current();
         if (carrier != null && carrier.running == null) {
-            SimulatedThread holder = SimulatedThread.on(DeadlockDetector.ownerOf(lock));
+            SimulatedThread holder = SimulatedThread.on(RealThread.ownerOf(lock));
             if (holder != null && holder.carrier != carrier && holder.process.jvm == carrier.jvm) {
                 throw new LockedStateException(holder);
             }

@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import java.util.TreeMap;
 import dev.heddle.harness.schedule.Likeness;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,8 @@ final class NearestNames {
         }
         Map<String, String> scenarios = similar.stream()
                 .filter(name -> isScenario(name.replace('.', '/'), classPath))
-                .collect(Collectors.toMap(NearestNames::simpleName, name -> name, (first, other) -> first));
+                .collect(Collectors.toMap(NearestNames::simpleName, name -> name, (first, other) -> first,
+                        TreeMap::new));
         return "there is no class '" + wanted + "' on the class path" + Likeness.nearest(simple, scenarios.keySet())
                 .map(near -> "; did you mean " + scenarios.get(near) + "?")
                 .orElse("; add the jar or folder that holds it");

@@ -154,7 +154,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     }
 
     private Class<?> redefine(String name) throws ClassNotFoundException {
-        byte[] bytes = Resources.bytes(getParent(), resourceOf(name));
+        byte[] bytes = parentBytes(resourceOf(name));
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
@@ -210,11 +210,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     }
 
     private ProtectionDomain domainOf(Path source) {
-        try {
-            return new ProtectionDomain(new CodeSource(source.toUri().toURL(), (Certificate[]) null), null);
-        } catch (IOException e) {
-            throw ClassPath.unreadable(source, e);
-        }
+        return new ProtectionDomain(new CodeSource(PlainClassLoader.url(source), (Certificate[]) null), null);
     }
 
     /**
@@ -225,8 +221,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private byte[] classBytes(String internalName) {
         String resource = internalName + ".class";
         Origin origin = Origin.of(internalName.replace('/', '.'));
-        byte[] first = origin.prefersClassPath() ? classPath.read(resource)
-                : origin == Origin.REDEFINED ? Resources.bytes(getParent(), resource) : parentBytes(resource);
+        byte[] first = origin.prefersClassPath() ? classPath.read(resource) : parentBytes(resource);
         if (first != null) {
             return first;
         }

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 /** A file of any type, apart from its names. The machine has one user, who owns all files. */
 public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink, Device {
     /** The bits of {@link #permissions} that apply to the owner. */
-    public static final int READ = 0400;
+    static final int READ = 0400;
     public static final int WRITE = 0200;
-    public static final int EXECUTE = 0100;
+    static final int EXECUTE = 0100;
 
     /** The bits that {@code chmod} sets. */
     public int permissions;

@@ -1,7 +1,6 @@
 package dev.heddle.jvm.io;
 
 import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.files.ErrnoException;
 import dev.heddle.jvm.files.MappedMemory;
 import dev.heddle.jvm.files.NativeBytes;
@@ -100,12 +99,7 @@ public final class ChannelCalls {
         return parts;
     }
 
-    public static boolean isInSimulation() {
-        return Instructions.isSimulated();
-    }
-
-    @Intercept.Native(value = {CHANNEL + "transferTo0?", OLD + "transferTo0?", OLD + "transferFrom0?"},
-            when = "isInSimulation")
+    @Intercept.Native({CHANNEL + "transferTo0?", OLD + "transferTo0?", OLD + "transferFrom0?"})
     public static long transferInKernel() {
         return UNSUPPORTED_CASE;
     }

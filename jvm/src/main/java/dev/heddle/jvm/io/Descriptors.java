@@ -72,7 +72,7 @@ public final class Descriptors {
         }
     }
 
-    public static boolean isSimulated(int number) {
+    static boolean isSimulated(int number) {
         return number >= FIRST;
     }
 

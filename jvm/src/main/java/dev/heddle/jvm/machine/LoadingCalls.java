@@ -49,10 +49,7 @@ public final class LoadingCalls {
             known = known.getParent();
         }
         if (known == null) {
-            SimulatedJvm.outside(() -> {
-                JdkRewriter.addPluginLoader(loader);
-                return null;
-            });
+            SimulatedJvm.runOutside(() -> JdkRewriter.addPluginLoader(loader));
         }
     }
 

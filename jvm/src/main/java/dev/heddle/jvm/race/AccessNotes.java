@@ -68,7 +68,11 @@ public final class AccessNotes {
             lastWrites.clear();
             calls = 0;
         }
-        return calls < MAX_PER_STEP && ++calls > 0;
+        if (calls == MAX_PER_STEP) {
+            return false;
+        }
+        calls++;
+        return true;
     }
 
     /**

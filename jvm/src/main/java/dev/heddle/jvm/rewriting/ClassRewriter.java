@@ -1,8 +1,8 @@
 package dev.heddle.jvm.rewriting;
 
+import java.util.LinkedHashSet;
 import dev.heddle.harness.library.SpecialCase;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +46,7 @@ public final class ClassRewriter implements Opcodes {
             if (this == WITHOUT_POINTS) {
                 throw new IllegalArgumentException(tooLarge.getMessage(), tooLarge);
             }
-            return values()[ordinal() + 1];
+            return WITHOUT_POINTS;
         }
     }
 
@@ -208,7 +208,7 @@ public final class ClassRewriter implements Opcodes {
 
     /** Lets {@code catch} and {@code finally} blocks pass on the error that ends the code of a crashed node. */
     private void skipHandlersAfterCrash(MethodNode method) {
-        Set<LabelNode> done = new HashSet<>();
+        Set<LabelNode> catching = new LinkedHashSet<>();
         for (TryCatchBlockNode block : List.copyOf(method.tryCatchBlocks)) {
             if (!catchesErrors(block) || releasesLock(block.handler)) {
                 continue;
@@ -222,9 +222,9 @@ public final class ClassRewriter implements Opcodes {
                     method.tryCatchBlocks.remove(block);
                 }
             }
-            done.add(block.handler);
+            catching.add(block.handler);
         }
-        for (LabelNode handler : done) {
+        for (LabelNode handler : catching) {
             method.instructions.insertBefore(Code.instructionAt(handler),
                     Code.of(new InsnNode(DUP), Code.call(handlers.get(Handlers.Fixed.CAUGHT))));
         }

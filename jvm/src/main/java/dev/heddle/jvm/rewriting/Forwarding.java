@@ -18,7 +18,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** The generator of classes whose methods only pass on their arguments. */
-public final class Forwarding implements Opcodes {
+final class Forwarding implements Opcodes {
     private static final String OBJECT = "java/lang/Object";
     /** The class through which the JDK reaches the handlers, whose class loader it cannot see. */
     static final String BRIDGE = "java/lang/HeddleBridge";
@@ -33,7 +33,7 @@ public final class Forwarding implements Opcodes {
      *
      * @param lookup a lookup in the interface's package
      */
-    public static <T> T toUnsafe(Class<T> methods, MethodHandles.Lookup lookup) {
+    static <T> T toUnsafe(Class<T> methods, MethodHandles.Lookup lookup) {
         String unsafe = "jdk/internal/misc/Unsafe";
         ClassNode type = newClass(Type.getInternalName(methods) + "$Forwarding", OBJECT);
         type.interfaces.add(Type.getInternalName(methods));

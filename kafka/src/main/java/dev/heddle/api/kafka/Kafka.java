@@ -130,7 +130,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
 
     private Kafka set(Runnable change) {
         if (servers != null) {
-            throw new IllegalArgumentException("Kafka is changed after its use; complete it before uses(…)");
+            throw new IllegalArgumentException("cannot change Kafka after its first use; configure it before uses(…)");
         }
         change.run();
         return this;

@@ -22,7 +22,7 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
             + " (:(?<port>[0-9]{1,5}))?(?<path>/\\S*)(?<headers>(" + HEADER + ")*)( (?<body>.*))?", Pattern.DOTALL);
 
     /** Returns the request that a client's command stands for, or null if the command is not a request. */
-    public static HttpCommand of(Object command) {
+    static HttpCommand of(Object command) {
         Matcher form = FORM.matcher(command instanceof String text ? text : "");
         if (!form.matches()) {
             return null;
@@ -38,7 +38,7 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
      *
      * @param answered gets the response; it is not called if the connection breaks first
      */
-    public void send(Connection connection, int serverPort, Consumer<HttpMessage> answered) {
+    void send(Connection connection, int serverPort, Consumer<HttpMessage> answered) {
         HttpParser parser = new HttpParser(method.equals("HEAD"));
         connection.onChange(() -> {
             parser.add(connection.takeBytes());

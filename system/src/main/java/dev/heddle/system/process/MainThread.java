@@ -90,24 +90,32 @@ final class MainThread {
             if (host.isStopping() || InjectedException.causes(thrown)) {
                 host.restart();
                 return;
-            } else if (!isScenarioAtFault()) {
-                throw MainThread.<RuntimeException>unchecked(thrown);
+            } else if (isScenarioAtFault()) {
+                rejectIfRefused("threw " + StableText.of((Object) thrown), thrown);
+                blameScenarioIfStarting(thrown);
             }
-            rejectIfRefused("threw " + StableText.of((Object) thrown), thrown);
-            if (!isStarting()) {
-                throw MainThread.<RuntimeException>unchecked(thrown);
-            }
-            String output = recentOutput(port, "");
-            throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
+            throw MainThread.<RuntimeException>unchecked(thrown);
         } finally {
             ended = true;
         }
+        returned(started);
+    }
+
+    private void blameScenarioIfStarting(Throwable thrown) {
+        if (isStarting()) {
+            String output = recentOutput(port, "");
+            throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
+        }
+    }
+
+    /** Called when the start-up code has returned, with its result or null. */
+    private void returned(Object started) {
         boolean idle = !host.plugin.isActive() && !host.process().hasThreads();
         // An immediate end is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
         if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.identicalNodes) {
             throw HookError.wrong("the application on " + node.name(), "has ended at once; start its actor system or a"
-                    + " thread that is no daemon" + recentOutput(port, "; "));
+                    + " non-daemon thread" + recentOutput(port, "; "));
         }
         host.hasStarted(started);
         router.open();

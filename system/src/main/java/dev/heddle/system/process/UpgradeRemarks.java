@@ -17,20 +17,20 @@ record UpgradeRemarks(World world, Definition scenario) {
 
     void started(Node node) {
         if (node.version() != AppVersion.ONLY) {
-            warnUnless(node.version() == AppVersion.NEW, NOT_BEGUN);
+            recordStage(node.version() == AppVersion.NEW, NOT_BEGUN);
         }
         if (node.version() == AppVersion.NEW) {
-            warnUnless(!runs(AppVersion.OLD), NOT_COMPLETED);
-            warnUnless(!scenario.realRemoting, ONLY_LOGGED);
+            recordStage(!runs(AppVersion.OLD), NOT_COMPLETED);
+            recordStage(!scenario.realRemoting, ONLY_LOGGED);
             if (scenario.commands() != null && runs(AppVersion.OLD)) {
-                warnUnless(false, NO_COMMAND);
+                recordStage(false, NO_COMMAND);
             }
         }
     }
 
     void commandSent() {
         if (runs(AppVersion.NEW) && runs(AppVersion.OLD)) {
-            warnUnless(true, NO_COMMAND);
+            recordStage(true, NO_COMMAND);
         }
     }
 
@@ -38,7 +38,8 @@ record UpgradeRemarks(World world, Definition scenario) {
         return world.nodes().stream().anyMatch(node -> node.version() == version);
     }
 
-    private void warnUnless(boolean covered, String warning) {
-        world.port().remark(new Remark(covered ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, warning));
+    /** Records if a stage was reached. The result shows the warning only if no execution has reached the stage. */
+    private void recordStage(boolean reached, String warning) {
+        world.port().remark(new Remark(reached ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, warning));
     }
 }

@@ -253,7 +253,7 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
     }
 
     /** Called when the actor system begins to terminate. */
-    public void beginTermination() {
+    void beginTermination() {
         leaving = true;
     }
 
@@ -304,7 +304,7 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
      *
      * @param harmless true if the node has left gracefully, and need not be told
      */
-    public void quarantine(Address address, Option<Object> incarnation, String reason, boolean harmless) {
+    void quarantine(Address address, Option<Object> incarnation, String reason, boolean harmless) {
         if (!incarnation.isDefined() || !incarnation.get().equals(peers.get(Conversions.shared(address)))
                 || quarantined.putIfAbsent((Long) incarnation.get(), harmless) != null) {
             return;

@@ -59,13 +59,12 @@ public final class SharedSystem extends ScenarioSystem {
         clients.clear();
         nodes.clear();
         jvm.reset(newStatics(() -> 0, false));
-        jvm.observe(() -> {
+        jvm.runObserving(() -> {
             host.started(newSystem());
             jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
             ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, new HashMap<>());
             world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
             resetCounters = jvm.background().call(null, () -> ActorHost.counters().snapshot());
-            return null;
         });
     }
 

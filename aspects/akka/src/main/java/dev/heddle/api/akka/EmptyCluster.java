@@ -45,9 +45,9 @@ final class EmptyCluster {
     private static void checkResolver(Config config) {
         Config reference = ConfigFactory.defaultReference(EmptyCluster.class.getClassLoader());
         if (config.hasPath(AKKA) && config.getConfig(AKKA).hasPath(RESOLVER)) {
-            Set<String> known = reference.getConfig(AKKA).getObject(RESOLVER).keySet();
+            Set<String> known = new TreeSet<>(reference.getConfig(AKKA).getObject(RESOLVER).keySet());
             Config given = config.getConfig(AKKA).getConfig(RESOLVER);
-            given.root().keySet().forEach(setting -> check("setting", setting, known));
+            given.root().keySet().stream().sorted().forEach(setting -> check("setting", setting, known));
             if (given.hasPath(STRATEGY)) {
                 check("strategy", given.getString(STRATEGY), STRATEGIES);
             }

@@ -55,6 +55,7 @@ final class BridgeConnection implements Connection {
 
     private Result run(String sql, Map<Integer, Object> parameters) throws SQLException {
         lastFailed = true;
+        // The statement stays open, because the rows are read from its result set later.
         PreparedStatement statement =
                 jdbc.prepareStatement(sql, ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY);
         for (Map.Entry<Integer, Object> parameter : parameters.entrySet()) {
