@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import java.util.concurrent.ThreadFactory;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.nio.channels.AsynchronousFileChannel;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,7 @@ public final class PoolCalls {
         }
         return SimulatedProcess.current().singleton("delayer", () -> {
             ScheduledThreadPoolExecutor delayer =
-                    new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "CompletableFutureDelayScheduler"));
+                    new ScheduledThreadPoolExecutor(1, task -> asDaemon(new Thread(task, "CompletableFutureDelayScheduler")));
             delayer.setRemoveOnCancelPolicy(true);
             return delayer;
         });
@@ -93,7 +94,18 @@ public final class PoolCalls {
     @Intercept.Read("sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor?")
     public static Object fileThreads(Object real) {
         SimulatedThread thread = SimulatedThread.current();
-        return thread == null ? real : thread.process.singleton("files", Executors::newCachedThreadPool);
+        return thread == null ? real : thread.process.singleton("files", PoolCalls::newFilePool);
+    }
+
+    private static Executor newFilePool() {
+        ThreadFactory factory = Executors.defaultThreadFactory();
+        return Executors.newCachedThreadPool(task -> asDaemon(factory.newThread(task)));
+    }
+
+    /** Marks a thread as a daemon, because the JDK's own threads do not keep a process alive. */
+    private static Thread asDaemon(Thread thread) {
+        thread.setDaemon(true);
+        return thread;
     }
 
     @Intercept.BeforeBody("java.util.concurrent.ThreadPoolExecutor.runWorker")

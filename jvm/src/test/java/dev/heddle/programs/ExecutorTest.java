@@ -1,5 +1,6 @@
 package dev.heddle.programs;
 
+import java.nio.channels.CompletionHandler;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.story;
@@ -106,6 +107,36 @@ class ExecutorTest {
                 note(channel.read(ByteBuffer.allocate(8), 0).get());
             }
         }).story());
+    }
+
+    @Test
+    void theThreadsForDelaysAndFilesAreDaemons(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("data"), "four");
+        assertEquals("true true", delayRunsOnDaemon() + " " + readRunsOnDaemon(file), "on the real runtime");
+        assertEquals("true true", story(() -> note(delayRunsOnDaemon() + " " + readRunsOnDaemon(file))));
+    }
+
+    private static boolean delayRunsOnDaemon() {
+        Executor delayer = CompletableFuture.delayedExecutor(0, SECONDS, Runnable::run);
+        return CompletableFuture.supplyAsync(() -> Thread.currentThread().isDaemon(), delayer).join();
+    }
+
+    private static boolean readRunsOnDaemon(Path file) throws IOException {
+        CompletableFuture<Boolean> daemon = new CompletableFuture<>();
+        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(file)) {
+            channel.read(ByteBuffer.allocate(8), 0, null, new CompletionHandler<Integer, Void>() {
+                @Override
+                public void completed(Integer count, Void none) {
+                    daemon.complete(Thread.currentThread().isDaemon());
+                }
+
+                @Override
+                public void failed(Throwable cause, Void none) {
+                    daemon.completeExceptionally(cause);
+                }
+            });
+            return daemon.join();
+        }
     }
 
     /** The expected steps were recorded on Java 17. Other JDKs must take the same steps at the same times. */
