@@ -3,9 +3,9 @@ package dev.heddle.jvm;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Census;
+import dev.heddle.jvm.SimulatedThread.State;
 import java.util.ArrayList;
 import java.util.List;
-import dev.heddle.jvm.SimulatedThread.State;
 import java.util.stream.Stream;
 
 /** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */

@@ -1,11 +1,11 @@
 package dev.heddle.jvm;
 
-import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;
+import dev.heddle.jvm.rewriting.Variable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
-import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.harness.random.Mix64;
+import dev.heddle.jvm.rewriting.Variable;
 import java.util.ArrayList;
 import java.util.List;
 

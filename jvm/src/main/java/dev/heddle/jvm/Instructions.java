@@ -1,6 +1,5 @@
 package dev.heddle.jvm;
 
-import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.log.Note;
@@ -11,6 +10,7 @@ import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.CallEffect;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.rewriting.Variable;
 import java.lang.invoke.CallSite;
 import java.lang.invoke.ConstantCallSite;
 import java.lang.invoke.MethodHandle;

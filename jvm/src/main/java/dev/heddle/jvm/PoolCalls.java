@@ -1,6 +1,5 @@
 package dev.heddle.jvm;
 
-import java.util.concurrent.ThreadFactory;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.nio.channels.AsynchronousFileChannel;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -84,7 +84,8 @@ public final class PoolCalls {
         }
         return SimulatedProcess.current().singleton("delayer", () -> {
             ScheduledThreadPoolExecutor delayer =
-                    new ScheduledThreadPoolExecutor(1, task -> asDaemon(new Thread(task, "CompletableFutureDelayScheduler")));
+                    new ScheduledThreadPoolExecutor(1,
+                            task -> asDaemon(new Thread(task, "CompletableFutureDelayScheduler")));
             delayer.setRemoveOnCancelPolicy(true);
             return delayer;
         });

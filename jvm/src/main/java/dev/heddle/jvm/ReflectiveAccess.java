@@ -1,9 +1,9 @@
 package dev.heddle.jvm;
 
-import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;
+import dev.heddle.jvm.rewriting.Variable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -1,7 +1,6 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.jvm.race.RaceReports;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.library.SpecialCase;
@@ -17,6 +16,7 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.jvm.race.RaceReports;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.time.Duration;
 import java.time.Instant;

@@ -30,8 +30,6 @@ public final class SimulatedThread {
     /** A wait of more than 70 years counts as endless, because its deadline could overflow. */
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
-    
-
     /** The state of a thread, including the reason why it waits. */
     enum State {
         NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED

@@ -1,10 +1,10 @@
 package dev.heddle.loading;
 
-import java.util.TreeMap;
 import dev.heddle.harness.schedule.Likeness;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The message for a missing scenario class, with the most similar scenario of the class path. */

@@ -1,9 +1,9 @@
 package dev.heddle.loading;
 
-import dev.heddle.jvm.Instructions;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.MissingClass;
 import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.rewriting.Scope;

@@ -1,6 +1,5 @@
 package dev.heddle.programs;
 
-import java.nio.channels.CompletionHandler;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.story;
@@ -12,6 +11,7 @@ import dev.heddle.jvm.testing.Simulation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.CompletionHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

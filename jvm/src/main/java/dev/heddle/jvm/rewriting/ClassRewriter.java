@@ -1,8 +1,8 @@
 package dev.heddle.jvm.rewriting;
 
-import java.util.LinkedHashSet;
 import dev.heddle.harness.library.SpecialCase;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.heddle.akka.persistence;
 
-import dev.heddle.jvm.rewriting.Memory;
 import akka.actor.ExtendedActorSystem;
 import akka.persistence.query.ReadJournalProvider;
 import com.typesafe.config.Config;
 import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -30,11 +30,13 @@ final class ActorSystems {
 
     /** Returns the configuration of a new actor system: the application's, with the node's address. */
     Config configure(ClassLoader loader, Config given, String name) {
-        NodeConfigs.Configuration configuration = SimulatedJvm.withoutEffect(() -> nodeConfigs.configure(given, loader));
+        NodeConfigs.Configuration configuration =
+                SimulatedJvm.withoutEffect(() -> nodeConfigs.configure(given, loader));
         configurations.put(name, configuration);
         RemotingSettings remoting = configuration.remoting;
         SystemAddress address = remoting.isEnabled()
-                ? addresses.claim(nodeConfigs.node, remoting.address(name), remoting.seedNodes(), remoting.isClustered())
+                ? addresses.claim(nodeConfigs.node, remoting.address(name), remoting.seedNodes(),
+                        remoting.isClustered())
                 : null;
         return SimulatedJvm.withoutEffect(() -> configuration.at(address));
     }
