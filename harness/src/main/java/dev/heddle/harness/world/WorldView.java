@@ -48,6 +48,11 @@ final class WorldView implements Cluster {
     }
 
     @Override
+    public boolean simulated() {
+        return world.simulated();
+    }
+
+    @Override
     public boolean faultFree() {
         return world.faultFree();
     }

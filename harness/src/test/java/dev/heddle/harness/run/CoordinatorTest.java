@@ -1,5 +1,9 @@
 package dev.heddle.harness.run;
 
+import java.util.stream.Stream;
+import java.lang.reflect.Method;
+import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.invariant.Cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -251,5 +255,14 @@ class CoordinatorTest {
             c.run(1, script(steps), StepListener.NONE);
         }
         assertEquals(List.of(0, 1, 2), seen);
+    }
+
+    /** The defaults of {@code Cluster} are for tests. In the engine, they would give invariants wrong facts. */
+    @Test
+    void theClustersOfTheEngineUseNoDefaultMethod() {
+        Cluster cluster = Bench.up(1, NetworkKind.FIFO).world.cluster();
+        for (Class<?> type : List.of(cluster.getClass(), ObservedCluster.class)) {
+            assertEquals(List.of(), Stream.of(type.getMethods()).filter(Method::isDefault).toList(), type.getName());
+        }
     }
 }
