@@ -1,5 +1,6 @@
 package dev.heddle.harness.delivery;
 
+import java.util.function.LongSupplier;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 /** Records the failures of a step: exceptions, changed messages and uncontrolled behavior. */
 public final class FailureTracker {
     private final NodeSet nodes;
+    private final LongSupplier clock;
     private final List<UncontrolledBehavior> refusals = new ArrayList<>();
     private Failure failure;
     private ChangedMessage changed;
@@ -27,16 +29,14 @@ public final class FailureTracker {
     private boolean faultFree;
     private long lastFaultNanos;
 
-    public FailureTracker(NodeSet nodes) {
+    /** @param clock returns the virtual time in nanoseconds */
+    public FailureTracker(NodeSet nodes, LongSupplier clock) {
         this.nodes = nodes;
+        this.clock = clock;
     }
 
     public void clear() {
-        failure = null;
-        changed = null;
-        deadlock = null;
-        race = null;
-        lost = List.of();
+        forgetStep();
         uncontrolled = null;
         refusals.clear();
         faultFree = true;
@@ -45,20 +45,30 @@ public final class FailureTracker {
         lastFaultNanos = 0;
     }
 
-    public void nextStep(Action action) {
+    private void forgetStep() {
         failure = null;
         changed = null;
         deadlock = null;
         race = null;
         lost = List.of();
+    }
+
+    public void nextStep(Action action) {
+        forgetStep();
         faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
         if (action instanceof Intervention timed && !action.toEvent().faultFree()) {
             lastFaultNanos = StepContext.EPOCH_NANOS + timed.nanos();
         }
     }
 
-    /** Records a fault in a handler, or the loss of a command to a node that is down. */
-    public void faultHappened() {
+    /** Records a crash or an injected exception in the running handler. */
+    public void faultInHandler() {
+        faultFree = false;
+        lastFaultNanos = clock.getAsLong();
+    }
+
+    /** Records that a command was sent to a node that is down. */
+    public void commandLost() {
         faultFree = false;
     }
 
@@ -181,7 +191,7 @@ public final class FailureTracker {
         if (injecting) {
             injecting = false;
             injected = true;
-            faultHappened();
+            faultInHandler();
             throw new InjectedException();
         }
     }

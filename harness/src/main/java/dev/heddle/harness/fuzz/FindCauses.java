@@ -1,5 +1,6 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
@@ -43,9 +44,14 @@ final class FindCauses {
 
     /** Returns the kinds of fault in a schedule, as in {@code after crash, partition}. */
     static String faults(Schedule schedule) {
-        String kinds = schedule.events().stream().filter(event -> !event.faultFree() && !event.last())
+        String kinds = schedule.events().stream().filter(FindCauses::isFault)
                 .map(event -> At.plain(event).line().split(" ", 2)[0]).filter(word -> !REPAIRS.contains(word))
                 .distinct().sorted().collect(Collectors.joining(", "));
         return kinds.isEmpty() ? "without faults" : "after " + kinds;
+    }
+
+    /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault has happened. */
+    private static boolean isFault(Event event) {
+        return At.plain(event) instanceof Event.External && (!event.faultFree() || event.delivery() != null);
     }
 }

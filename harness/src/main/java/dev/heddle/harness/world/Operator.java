@@ -45,7 +45,7 @@ public final class Operator {
     public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
         Node node = next.receiver().node();
         node.disk().losePowerAt(point, () -> {
-            world.failures.faultHappened();
+            world.failures.faultInHandler();
             world.nodes.down(node);
         });
         world.threads().atEndOfStep(() -> {
@@ -96,7 +96,7 @@ public final class Operator {
     /** Sends a client's command. */
     public void command(Endpoint client, Node node, String text) {
         if (!node.up()) {
-            world.failures.faultHappened();
+            world.failures.commandLost();
         }
         world.pendingEvents.add(world.clients.invoked(client, node, text, world.system));
     }

@@ -69,8 +69,8 @@ public final class World {
     public World(WorldOptions options) {
         this.options = options;
         nodes = new NodeSet(options.nodes());
-        failures = new FailureTracker(nodes);
         context = new StepContext(options.timing().simulated());
+        failures = new FailureTracker(nodes, context::nowNanos);
         network = new Network(options.network(), nodes.all().size(), context::nowNanos);
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);

@@ -1,5 +1,7 @@
 package dev.heddle.harness.fault;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import dev.heddle.harness.schedule.Timing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -183,5 +185,20 @@ class HandlerFaultsTest {
         ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("preempt n2 at Moved.java:7")));
         bench.apply(replay.choose(bench.world));
         assertInstanceOf(Outcome.Diverged.class, replay.finish(new Outcome.Passed(), bench.world));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crash n2 during " + DELIVER + " after write 1", "throw n2 during " + DELIVER})
+    void theTimeToRecoverCountsFromAFaultInAHandler(String fault) {
+        Bench timed = new Bench(2, NetworkKind.FIFO, Timing.SIMULATED);
+        timed.boot();
+        timed.world.port().send(new ToyMessage(timed.at("n1"), timed.at("n2"), "a", message -> {
+            if (fault.startsWith("throw")) {
+                assertThrows(InjectedException.class, timed.world.port()::enters);
+            }
+            timed.node("n2").disk().write("one");
+        }));
+        assertTrue(timed.follow("at 0s " + fault));
+        assertEquals(timed.world.nowNanos(), timed.world.cluster().lastFaultNanos());
     }
 }

@@ -43,4 +43,13 @@ class FindCausesTest {
         assertEquals(cause(thrown("no such account 7"), "Pay"),
                 cause(thrown("no such account 12"), "Pay", "at 1s crash n2"));
     }
+
+    @Test
+    void faultsWithinADeliveryCountAndPlainDeliveriesDoNot() {
+        String delivery = "deliver n2 -> n1 Pay #1";
+        String start = "covered: n# has balance=#, log=#; ";
+        assertEquals(start + "after crash, throw", cause(OVERDRAWN, "",
+                "at 1s crash n1 during " + delivery + " after write 1", "at 2s throw n1 during " + delivery));
+        assertEquals(start + "without faults", cause(OVERDRAWN, "", "boot n1", delivery, "fire n1 Tick #1"));
+    }
 }
