@@ -85,11 +85,9 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         int dot = header.target().lastIndexOf('.');
         String type = header.target().substring(dot + 1).replace('$', '.') + ".class";
         String path = corpus.toString().replace('\\', '/');
-        String imports = "import dev.heddle.junit.HeddleTest;";
         String options = "";
         if (header.network() != NetworkKind.FIFO) {
-            imports += "\nimport dev.heddle.harness.schedule.NetworkKind;";
-            options += ", network = NetworkKind." + header.network().name();
+            options += ", network = \"" + header.network().id() + "\"";
         }
         if (!path.equals("src/test/heddle")) {
             options += ", corpus = \"" + path + "\"";
@@ -98,14 +96,14 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         return """
                 package %s;
 
-                %s
+                import dev.heddle.junit.HeddleTest;
 
                 /** Replays the schedules of %s that are about the scenario, then fuzzes it. */
                 class %s {
                     @HeddleTest(%s)
                     void holds() {}
                 }
-                """.formatted(header.target().substring(0, dot), imports, path, simple(testClass()), arguments);
+                """.formatted(header.target().substring(0, dot), path, simple(testClass()), arguments);
     }
 
     private static String simple(String className) {

@@ -83,8 +83,8 @@ class ExportCommandTest {
         assertTrue(run.out().contains("replayed by " + written), run.out());
         String source = Files.readString(written);
         assertTrue(source.startsWith("package com.example;\n\n"
-                + "import dev.heddle.junit.HeddleTest;\nimport dev.heddle.harness.schedule.NetworkKind;\n"), source);
-        assertTrue(source.contains("@HeddleTest(value = Till.class, network = NetworkKind.UDP, corpus = "), source);
+                + "import dev.heddle.junit.HeddleTest;\n\n"), source);
+        assertTrue(source.contains("@HeddleTest(value = Till.class, network = \"udp\", corpus = "), source);
 
         Files.writeString(written, source + "// mine\n");
         run = export(own, "--out", sources.toString());
