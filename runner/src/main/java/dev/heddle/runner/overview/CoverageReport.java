@@ -1,5 +1,6 @@
 package dev.heddle.runner.overview;
 
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.coverage.Gaps;
 import dev.heddle.harness.coverage.Growth;
@@ -79,7 +80,8 @@ public record CoverageReport(Coverage coverage, long executions, Collection<Faul
 
     /** Returns the schedule keywords of the enabled faults. */
     private List<String> events() {
-        return faults.stream().flatMap(kind -> kind.verbs().stream()).map(Verb::word).distinct().toList();
+        return Faults.ALL.stream().filter(faults::contains).flatMap(kind -> kind.verbs().stream())
+                .map(Verb::word).distinct().toList();
     }
 
     /** Returns the sections for the campaign's page. */
