@@ -1,51 +1,27 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.random.LogUniform;
-import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Latency;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
  * Simulated time: every message and task takes a latency, every timer fires when it is due, and the earliest of them
- * happens next.
- *
- * <p>An ordinary latency is a hash of the seed, the link and the time of sending. So it stays the same if something
- * unrelated is removed from the execution.
- *
- * <p>Within a node, the latency is the wait for a thread. In each execution, each actor's waits have their own order of
- * magnitude, so that one actor can fall far behind another, like a thread of low priority in PCT (Burckhardt et al.,
- * ASPLOS 2010).
+ * happens next. {@link LatencyDraws} chooses the latencies.
  */
 public final class SimulatedTime extends TimeModel {
     private static final int NANOS_PER_MICRO = 1000;
     private static final long LARGEST_UNIT = 10_000_000_000L;
-    /** The latencies of a database or service, in microseconds; each execution draws a narrower range. */
-    private static final Latency TO_SERVICE = new Latency(1, 20_000, 0);
-    /** Each execution draws the typical wait of its slowest actor from this range, in microseconds. */
-    private static final LogUniform SLOWEST_MICROS = new LogUniform(100, 4_000);
-    /** The ratio between the typical waits of the slowest and the fastest actor, as a power of two. */
-    private static final int OCTAVES = 9;
     /** The longest ordinary stall. If a node is busy for longer, its waits shrink, so that they do not add up. */
     public static final long STALL_NANOS = 10_000_000;
-    private static final int BUSY_SPEED_UP = 500;
 
-    private final Latency between;
-    private final int ends;
+    private final LatencyDraws latencies;
     private final StepContext context;
     private final Network network;
     private final List<Pending> ready;
     private final Timers timers;
-    private final Link[] links;
-    private long seed;
-    private double slowestMicros;
     private int holds;
-    private boolean lossless;
-    private boolean usesServices;
+    /** True while {@link #next} and {@link #nextNanos} are up to date. */
     private boolean known;
     private Pending next;
     private long nextNanos;
@@ -53,37 +29,18 @@ public final class SimulatedTime extends TimeModel {
     /** The result of {@link #firstTimer()}. It is unknown if it is null or no longer armed. */
     private Timer firstTimer;
 
-    /** The latencies from one node, or from all clients, to another node in one execution. */
-    private static final class Link {
-        long seed;
-        double least;
-        double range;
-        /** The time of the last message, and the number of messages sent at that time. */
-        long lastNanos;
-        int place;
-        /** The additional latency of the next message. */
-        long delayNanos;
-    }
-
-    SimulatedTime(
-            Latency between, int nodes, StepContext context, Network network, List<Pending> ready, Timers timers) {
-        this.between = between;
-        ends = nodes + 1;
+    SimulatedTime(LatencyDraws latencies, StepContext context, Network network, List<Pending> ready, Timers timers) {
+        this.latencies = latencies;
         this.context = context;
         this.network = network;
         this.ready = ready;
         this.timers = timers;
-        links = new Link[ends * ends];
     }
 
     @Override
-    void reset(long newSeed) {
-        Arrays.fill(links, null);
-        seed = newSeed;
-        slowestMicros = SLOWEST_MICROS.quantile(unit(Mix64.mix(seed)));
+    void reset(long seed) {
+        latencies.reset(seed);
         holds = 0;
-        lossless = false;
-        usesServices = false;
         firstTimer = null;
         known = false;
     }
@@ -155,7 +112,7 @@ public final class SimulatedTime extends TimeModel {
     public void delayNext(Node from, Node to, long nanos) {
         from.wasSlow |= from != to;
         to.wasSlow |= from != to;
-        link(from, to).delayNanos = nanos;
+        latencies.delayNext(from, to, nanos);
     }
 
     /** Gives an actor no thread until the given time. */
@@ -184,7 +141,7 @@ public final class SimulatedTime extends TimeModel {
 
     /** Returns true if any node has called a database or service in this execution. */
     public boolean usesServices() {
-        return usesServices;
+        return latencies.usesServices();
     }
 
     /** Makes the next call of a node to a database or service take longer. */
@@ -199,19 +156,14 @@ public final class SimulatedTime extends TimeModel {
             node.slowCallNanos = 0;
             node.failingCall(0);
         }
-        network.dueBy(context.nowNanos() + between.mostMicros() * NANOS_PER_MICRO);
-        for (Link link : links) {
-            if (link != null) {
-                link.delayNanos = 0;
-            }
-        }
-        lossless = true;
+        network.dueBy(context.nowNanos() + latencies.longestNanos());
+        latencies.stopFaults();
         firstTimer = null;
     }
 
     /** Lets the network lose messages again, and forgets the stalls and delays of the last round. */
     public void beginRound(List<Node> nodes) {
-        lossless = false;
+        latencies.allowLosses();
         holds = 0;
         nodes.forEach(node -> node.wasSlow = false);
     }
@@ -227,51 +179,15 @@ public final class SimulatedTime extends TimeModel {
             message.dueNanos = context.deviations().turnNanos(message, context.nowNanos());
             return true;
         }
-        Link link = link(message.from().node(), message.to().node());
-        long bits = draw(link);
-        long nanos = latency(link, bits) + link.delayNanos;
-        link.delayNanos = 0;
-        boolean lost = between.loss() > 0 && !lossless && message.exposed() && unit(Mix64.mix(bits)) < between.loss();
-        message.dueNanos = context.nowNanos() + nanos + (lost ? Latency.RETRANSMISSION_MICROS * NANOS_PER_MICRO : 0);
-        return !lost || network.keepsOrder();
+        return latencies.transmit(message) || network.keepsOrder();
     }
 
     @Override
     void ready(Pending pending) {
         long due = context.deviations().areEnabled()
                 ? context.deviations().turnNanos(pending, context.nowNanos())
-                : drawTurnNanos(pending);
+                : latencies.turnNanos(pending);
         pending.dueNanos = Math.max(due, pending.receiver().heldUntilNanos);
-    }
-
-    private long drawTurnNanos(Pending pending) {
-        Node node = pending.receiver().node();
-        Link link = link(node, node);
-        long now = context.nowNanos();
-        long nanos = link.delayNanos;
-        link.delayNanos = 0;
-        if (pending instanceof Task task && task.isServiceExchange()) {
-            usesServices = true;
-            nanos += latency(link, draw(link)) + node.slowCallNanos;
-            node.slowCallNanos = 0;
-        } else if (pending instanceof Resumption) {
-            nanos += STALL_NANOS >> (Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2;
-        } else {
-            node.busySinceNanos = now > node.busyUntilNanos ? now : node.busySinceNanos;
-            long wait = waitNanos(pending, link);
-            wait = now - node.busySinceNanos > STALL_NANOS ? wait / BUSY_SPEED_UP : wait;
-            node.busyUntilNanos = Math.max(node.busyUntilNanos, now + wait);
-            nanos += wait;
-        }
-        return now + nanos;
-    }
-
-    /** Returns the wait for a thread, in whole microseconds. An actor's messages and tasks have separate priorities. */
-    private long waitNanos(Pending pending, Link link) {
-        long priority = Mix64.mix(seed, pending.receiver().name().hashCode() + (pending instanceof Task ? 1 : 0));
-        double typical = slowestMicros / (1 << (priority >>> 1) % OCTAVES);
-        double unit = unit(draw(link));
-        return (long) Math.ceil(typical * (0.25 + 2 * unit * unit)) * NANOS_PER_MICRO;
     }
 
     /** Returns true if nothing else is due on the node of a ready message or timer before its turn. */
@@ -314,49 +230,12 @@ public final class SimulatedTime extends TimeModel {
         if (context.deviations().areEnabled()) {
             timer.dueNanos += context.deviations().latenessNanos(timer, context.nowNanos());
         } else if (!timer.isExact()) {
-            timer.dueNanos += waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
+            timer.dueNanos += latencies.latenessNanos(timer);
         }
         timers.schedule(timer);
         if (firstTimer != null && firstTimer.armed()) {
             firstTimer = (Timer) earlier(firstTimer, timer);
         }
-    }
-
-    private Link link(Node from, Node to) {
-        int index = (from == null ? ends - 1 : from.index()) * ends + to.index();
-        if (links[index] == null) {
-            links[index] = drawLink(from, to);
-        }
-        return links[index];
-    }
-
-    /** Draws the latencies of a link. They do not depend on the number of nodes. */
-    private Link drawLink(Node from, Node to) {
-        Latency latency = from == to ? TO_SERVICE : between;
-        Link link = new Link();
-        link.seed = Mix64.mix(Mix64.mix(seed, from == null ? -1 : from.index()), to.index());
-        Rng rng = new Rng(link.seed);
-        link.least = rng.nextLogUniform(latency.leastMicros(), latency.mostMicros());
-        link.range = rng.nextLogUniform(link.least, latency.mostMicros()) - link.least;
-        return link;
-    }
-
-    /** Returns a hash of the link's seed, the current time, and the message's position among those sent then. */
-    private long draw(Link link) {
-        long now = context.nowNanos();
-        link.place = now == link.lastNanos ? link.place + 1 : 0;
-        link.lastNanos = now;
-        return Mix64.mix(Mix64.mix(link.seed, now) + link.place);
-    }
-
-    /** Returns a latency in nanoseconds, rounded up to whole microseconds. High latencies are rare. */
-    private static long latency(Link link, long bits) {
-        double unit = unit(bits);
-        return (long) Math.ceil(link.least + link.range * unit * unit * unit) * NANOS_PER_MICRO;
-    }
-
-    private static double unit(long bits) {
-        return (bits >>> 11) * 0x1.0p-53;
     }
 
     private void findNext() {
