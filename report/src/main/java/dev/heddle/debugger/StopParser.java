@@ -55,7 +55,7 @@ public final class StopParser {
     }
 
     private static boolean isTime(String text) {
-        return text.matches("[0-9][0-9.]*s");
+        return text.matches("[0-9]{1,9}(\\.[0-9]{1,9})?s");
     }
 
     /** Returns a stop at the first step at or after the given time. */

@@ -32,6 +32,7 @@ class SimulatedTimeCommandsTest {
         assertTrue(debugger.say("until 0.12s").contains("at 0.12s crash n2"));
         assertTrue(debugger.say("back 0.1s").contains("at 0.1s fire"), debugger.say("where"));
         assertTrue(debugger.refused("until 9s").contains("no step from here to the end matches '9s'"));
+        assertTrue(debugger.refused("until 1..2s").contains("matches '1..2s'"));
     }
 
     @Test
