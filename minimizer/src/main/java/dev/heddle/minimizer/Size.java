@@ -18,7 +18,7 @@ import java.util.Objects;
  */
 public final class Size {
     /** The order by the number of deliveries and externals only. */
-    public static final Comparator<Execution> BY_COUNT = Comparator.comparingInt(Size::total);
+    static final Comparator<Execution> BY_COUNT = Comparator.comparingInt(Size::total);
 
     /** The complete order. */
     public static final Comparator<Execution> ORDER = BY_COUNT

@@ -69,7 +69,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     /** Returns a function from node count to target, for the calling worker. */
-    public IntFunction<Target> ofAnySizeForWorker() {
+    IntFunction<Target> ofAnySizeForWorker() {
         TargetFactory own = source.forWorker();
         return nodes -> own.create(header.withNodes(nodes));
     }
@@ -173,7 +173,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     /** See {@link CodeUnderTest#source}. */
-    public List<String> sourceOf(String file) {
+    List<String> sourceOf(String file) {
         return source.factory().code().map(code -> code.source(file)).orElse(List.of());
     }
 

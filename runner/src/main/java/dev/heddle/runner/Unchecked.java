@@ -38,8 +38,11 @@ public record Unchecked(List<String> clauses, boolean everything) {
                 == tally.executions()) {
             return new Unchecked(List.of("every execution ended at an accepted find; fix that bug first"), true);
         }
-        Target target = resolved.target();
-        List<Invariant> selected = target.invariants(resolved.invariants());
+        return ofExecutions(resolved.target(), resolved.target().invariants(resolved.invariants()), tally);
+    }
+
+    /** Finds the gaps of a search in which some executions have run their course. */
+    private static Unchecked ofExecutions(Target target, List<Invariant> selected, Tally tally) {
         List<Invariant> own =
                 selected.stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation()).toList();
         Map<String, String> unjudged = tally.unjudged() == null ? Map.of() : tally.unjudged();

@@ -118,8 +118,7 @@ final class DrawnCommands implements Commands {
     @Override
     public boolean sends(String text, String node) {
         String path = receiver(text);
-        String command = path.isEmpty() ? text : text.substring(path.length() + 2);
-        Set<CommandSource> known = sourcesOf(command);
+        Set<CommandSource> known = sourcesOf(withoutReceiver(text));
         return known.isEmpty() || known.stream()
                 .anyMatch(source -> source.receiver().equals(path) && source.nodes().contains(node));
     }
@@ -158,8 +157,11 @@ final class DrawnCommands implements Commands {
 
     @Override
     public Object message(String text, Client client) {
-        String path = receiver(text);
-        return texts.read(path.isEmpty() ? text : text.substring(path.length() + 2), client::address);
+        return texts.read(withoutReceiver(text), client::address);
+    }
+
+    private String withoutReceiver(String text) {
+        return receiver(text).isEmpty() ? text : text.substring(text.indexOf(' ') + 1);
     }
 
     /** Answers are written like commands, so that properties can read them. */

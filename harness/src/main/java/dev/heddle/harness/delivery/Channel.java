@@ -68,10 +68,7 @@ public final class Channel {
     }
 
     void remove(Message message) {
-        int i = head;
-        while (items[i] != message) {
-            i++;
-        }
+        int i = slotOf(message);
         message.channel = null;
         size--;
         if (i == head) {
@@ -87,11 +84,7 @@ public final class Channel {
 
     /** Replaces a pending message. */
     void replace(Message message, Message other) {
-        int i = head;
-        while (items[i] != message) {
-            i++;
-        }
-        items[i] = other;
+        items[slotOf(message)] = other;
         other.channel = this;
         message.channel = null;
     }
@@ -110,6 +103,14 @@ public final class Channel {
         Arrays.fill(items, kept, head + size, null);
         head = 0;
         size = kept;
+    }
+
+    private int slotOf(Message message) {
+        int i = head;
+        while (items[i] != message) {
+            i++;
+        }
+        return i;
     }
 
     private void makeRoom() {

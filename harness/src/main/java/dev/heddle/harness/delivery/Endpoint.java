@@ -45,7 +45,7 @@ public final class Endpoint {
     }
 
     /** Returns the channel to another endpoint, or null if none was used yet. */
-    public Channel channelTo(Endpoint to) {
+    Channel channelTo(Endpoint to) {
         return to.id < outgoing.length ? outgoing[to.id] : null;
     }
 

@@ -17,7 +17,7 @@ record Corrupt(Envelope message, int variant) implements MessageFault {
         return variants == 0 ? null : corruption(message, 1 + rng.nextInt(variants));
     });
     /** The fault as listed in {@link Faults}. */
-    public static final FaultKind KIND = new FaultKind(
+    static final FaultKind KIND = new FaultKind(
             "corrupt", new Verb("corrupt n1 -> n2 MESSAGE #1 variant 1", Corrupt::read), MOVE).byzantine();
 
     private static Event read(Form form, String rest) {

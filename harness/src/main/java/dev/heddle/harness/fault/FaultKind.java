@@ -82,7 +82,7 @@ public final class FaultKind {
     }
 
     /** Returns false if an execution that has ended had nothing that the fault acts on, such as a disk. */
-    public boolean canHaveActed(World world) {
+    boolean canHaveActed(World world) {
         return hasSubject.test(world);
     }
 
@@ -107,12 +107,12 @@ public final class FaultKind {
     }
 
     /** Returns true if every target is expected to tolerate the fault. */
-    public boolean isCommon() {
+    boolean isCommon() {
         return standing == Standing.COMMON;
     }
 
     /** Returns true if the fault is not part of {@code all}. */
-    public boolean isByzantine() {
+    boolean isByzantine() {
         return standing == Standing.BYZANTINE;
     }
 

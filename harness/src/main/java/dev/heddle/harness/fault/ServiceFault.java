@@ -57,7 +57,7 @@ record ServiceFault(String node, int call) implements NodeAction {
         }
     };
 
-    public static final FaultKind KIND = new FaultKind(
+    static final FaultKind KIND = new FaultKind(
             "service", List.of(new Verb("fail-call n1 #2", ServiceFault::read)), List.of(NOW, LATER)).harsh()
             .actingIf(world -> !world.simulated() || world.time().usesServices());
 

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * @param millis the additional time, in milliseconds
  */
 record SlowService(String node, long millis) implements TimedNodeFault {
-    public static final FaultKind KIND = TimedNodeFault.kind(
+    static final FaultKind KIND = TimedNodeFault.kind(
             "slow-service", 0.005, 0.5, 100, world -> world.time().usesServices(), SlowService::new).harsh();
 
     @Override

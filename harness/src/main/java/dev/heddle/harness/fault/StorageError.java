@@ -30,7 +30,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
             return one.possible(world) ? one : null;
         }
     };
-    public static final FaultKind KIND =
+    static final FaultKind KIND =
             new FaultKind("storage", new Verb("storage-error n1 write", StorageError::read), MOVE).harsh()
                     .actingIf(world -> world.nodes().stream().anyMatch(node -> node.disk().wasUsed()));
 

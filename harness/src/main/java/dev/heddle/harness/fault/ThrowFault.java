@@ -26,7 +26,7 @@ record ThrowFault(Handover during) implements HandoverFault {
             return pending == null ? null : attempt(pending);
         }
     };
-    public static final FaultKind KIND = new FaultKind(
+    static final FaultKind KIND = new FaultKind(
             "exception", new Verb("throw n1 during deliver n2 -> n1 MESSAGE #1", ThrowFault::read), MOVE).harsh()
             .actingIf(world -> world.port().hasInjected());
 

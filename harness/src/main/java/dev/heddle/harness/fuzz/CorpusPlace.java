@@ -1,5 +1,6 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.schedule.ApplicationCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import java.util.Arrays;
 public record CorpusPlace(Path file, boolean kept) {
     /** Returns the name of a find: the simple name of the scenario's class, the invariant and the seed. */
     public static String name(String scenario, String invariant, Object seed) {
-        String simple = scenario.substring(Math.max(scenario.lastIndexOf('.'), scenario.lastIndexOf('$')) + 1);
+        String simple = ApplicationCode.simpleName(scenario);
         return (simple + "-" + invariant + "-" + seed).replaceAll("[^A-Za-z0-9_.-]", "-");
     }
 

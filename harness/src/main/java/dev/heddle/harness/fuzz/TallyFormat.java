@@ -1,5 +1,8 @@
 package dev.heddle.harness.fuzz;
 
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.Map;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.coverage.Leaks;
 import dev.heddle.harness.invariant.Remark;
@@ -52,7 +55,7 @@ public final class TallyFormat {
 
     /** Reads the lines of a tally. Ignores lines with other names. */
     public static Tally read(List<String> lines) {
-        long[] numbers = new long[6];
+        Map<String, Long> numbers = new HashMap<>();
         long[] millis = new long[3];
         SortedMap<ExecutionEnd, Long> ends = new TreeMap<>();
         SortedMap<String, Long> undecided = new TreeMap<>();
@@ -64,14 +67,10 @@ public final class TallyFormat {
         for (String line : lines) {
             String[] parts = line.split("\t", -1);
             switch (parts[0]) {
-                case "executions" -> numbers[0] = Long.parseLong(parts[1]);
-                case "deliveries" -> numbers[1] = Long.parseLong(parts[1]);
-                case "commands" -> numbers[2] = Long.parseLong(parts[1]);
-                case "answers" -> numbers[3] = Long.parseLong(parts[1]);
-                case "nanos" -> numbers[4] = Long.parseLong(parts[1]);
+                case "executions", "deliveries", "commands", "answers", "nanos", "with-faults" ->
+                    numbers.put(parts[0], Long.parseLong(parts[1]));
                 case "virtual-millis" -> Arrays.setAll(millis, i -> Long.parseLong(parts[i + 1]));
                 case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
-                case "with-faults" -> numbers[5] = Long.parseLong(parts[1]);
                 case "remark" ->
                     remarks.put(new Remark(Remark.Topic.valueOf(parts[1]), parts[2]), Long.parseLong(parts[3]));
                 case "left" ->
@@ -85,8 +84,10 @@ public final class TallyFormat {
                 default -> {}
             }
         }
-        Extent extent = new Extent(millis[0], millis[1], millis[2], ends, numbers[5], remarks, leaks, causes);
-        return new Tally(
-                numbers[0], numbers[1], numbers[2], numbers[3], extent, undecided, unjudged, coverage, numbers[4]);
+        Function<String, Long> number = name -> numbers.getOrDefault(name, 0L);
+        Extent extent =
+                new Extent(millis[0], millis[1], millis[2], ends, number.apply("with-faults"), remarks, leaks, causes);
+        return new Tally(number.apply("executions"), number.apply("deliveries"), number.apply("commands"),
+                number.apply("answers"), extent, undecided, unjudged, coverage, number.apply("nanos"));
     }
 }

@@ -50,7 +50,7 @@ public final class Watchdog {
     public record Progress(LongSupplier position, LongFunction<Limit> limit, boolean spansSteps) {
 
         /** @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens */
-        public static Progress ofSteps(LongSupplier steps) {
+        static Progress ofSteps(LongSupplier steps) {
             Limit handler = Limit.ofStep("a handler has been running", "make the handler return: it loops, or waits"
                     + " for something that cannot happen while it runs; if it only needs more time, start the JVM"
                     + " with -D" + PROPERTY + "=60s");

@@ -54,7 +54,7 @@ public record RunOptions(
         return withLimits(Limits.ofDeliveries(limit));
     }
 
-    public RunOptions withCheckEvery(int steps) {
+    RunOptions withCheckEvery(int steps) {
         return new RunOptions(network, timing, limits, steps, freshSystems);
     }
 

@@ -13,6 +13,11 @@ public final class ApplicationCode {
                 && !SpecialCase.LINKED_BY_HEDDLE.appliesTo(className);
     }
 
+    /** Returns the name of a class without its package and its outer classes. */
+    public static String simpleName(String className) {
+        return className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
+    }
+
     /** Returns true for a class of the JDK, Scala or the actor library. */
     static boolean isLibrary(String className) {
         return SpecialCase.NOT_APPLICATION.appliesTo(className);

@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ public record Header(
         String violation) {
     public Header {
         bugs = List.copyOf(bugs);
-        targetOptions = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(targetOptions));
+        targetOptions = Collections.unmodifiableSortedMap(new TreeMap<>(targetOptions));
     }
 
     /** Creates a header with a FIFO network, asynchronous timing, no bugs, no options and no violation. */

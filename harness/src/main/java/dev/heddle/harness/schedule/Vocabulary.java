@@ -23,11 +23,8 @@ public record Vocabulary(List<Verb> verbs) {
                 return verb.reader().apply(verb.form(), space < 0 ? "" : line.substring(space + 1));
             }
         }
-        throw new IllegalArgumentException("unknown event '" + shorten(word) + "'; an event begins with one of "
+        throw new IllegalArgumentException("unknown event '" + Excerpt.of(word, MAX_SHOWN)
+                + "'; an event begins with one of "
                 + String.join(", ", verbs.stream().map(Verb::word).toList()));
-    }
-
-    private static String shorten(String text) {
-        return Excerpt.of(text, MAX_SHOWN);
     }
 }

@@ -70,8 +70,6 @@ public final class TestProgress {
         if (over) {
             return;
         }
-        Throwable reason = thrown;
-        TestResult.Status actual = status;
         if (deniedNow) {
             denials.put(test, denial);
         }
@@ -83,17 +81,7 @@ public final class TestProgress {
                 && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
             refused(denial);
         }
-        if (uncontrolled != null) {
-            reason = uncontrolled.culprit();
-            actual = uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED;
-        } else if (hang != null) {
-            reason = hang;
-            actual = TestResult.Status.FAILED;
-        } else if (race != null && status == TestResult.Status.PASSED) {
-            reason = race;
-            actual = TestResult.Status.FAILED;
-        }
-        results.merge(test, new TestResult(actual, reason, uncontrolled),
+        results.merge(test, revised(status, thrown),
                 (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
         if (lastWorkStep >= lastEndStep) {
             concurrent.add(test);
@@ -106,6 +94,19 @@ public final class TestProgress {
         deadlock = null;
         deniedNow = false;
         count++;
+    }
+
+    /** Returns the framework's result, unless the simulation has seen a refusal, a hang or a race in the test. */
+    private TestResult revised(TestResult.Status status, Throwable thrown) {
+        if (uncontrolled != null) {
+            return new TestResult(uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED,
+                    uncontrolled.culprit(), uncontrolled);
+        } else if (hang != null) {
+            return new TestResult(TestResult.Status.FAILED, hang, null);
+        } else if (race != null && status == TestResult.Status.PASSED) {
+            return new TestResult(TestResult.Status.FAILED, race, null);
+        }
+        return new TestResult(status, thrown, null);
     }
 
     // ---- called by the simulation ----

@@ -1,5 +1,6 @@
 package dev.heddle.invariants;
 
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.StableText;
 import java.util.regex.Pattern;
 
@@ -15,6 +16,6 @@ public final class Text {
     public static String line(String text) {
         String line = BREAKS.matcher(text.strip()).replaceAll(" ");
         line = StableText.of(line);
-        return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH - 1) + "…";
+        return line.length() <= MAX_LENGTH ? line : Excerpt.of(line, MAX_LENGTH - 1);
     }
 }

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
-public final class AnnotatedExecution implements StepListener {
+final class AnnotatedExecution implements StepListener {
     /** Later steps are not recorded, because their notes would not fit into memory. */
     static final int MAX_STEPS = 300_000;
     /** The thing that has changed if a node runs again. */
@@ -164,7 +164,7 @@ public final class AnnotatedExecution implements StepListener {
     }
 
     /** Returns the plain record. The execution must have ended. */
-    public ExecutionRecord record() {
+    ExecutionRecord record() {
         record = record == null ? recorder.record() : record;
         return record;
     }
@@ -201,7 +201,7 @@ public final class AnnotatedExecution implements StepListener {
     }
 
     /** Returns the name of a step in the fixed order of tests, or null. */
-    public StepId id(int step) {
+    StepId id(int step) {
         return ids.get(step);
     }
 

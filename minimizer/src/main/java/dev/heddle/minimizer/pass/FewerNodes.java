@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Removes one or two nodes from the cluster, with all events that concern them. The last nodes take over their names.
@@ -29,17 +28,17 @@ final class FewerNodes extends ListPass {
         int count = current.nodes().size();
         List<Candidate> candidates = new ArrayList<>();
         for (int i = count - 1; i >= 0 && count > 1; i--) {
-            candidates.addAll(without(current, Set.of(i)));
+            candidates.addAll(without(current, List.of(i)));
         }
         for (int i = count - 1; i >= 0 && count > 2; i--) {
             for (int j = i - 1; j >= 0; j--) {
-                candidates.addAll(without(current, Set.of(i, j)));
+                candidates.addAll(without(current, List.of(i, j)));
             }
         }
         return candidates;
     }
 
-    private static List<Candidate> without(Execution current, Set<Integer> removed) {
+    private static List<Candidate> without(Execution current, List<Integer> removed) {
         List<String> nodes = current.nodes();
         int left = nodes.size() - removed.size();
         Header smaller = current.schedule().header().withNodes(left);

@@ -5,13 +5,10 @@ import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.PendingItem;
 import dev.heddle.debugger.Session;
 import dev.heddle.debugger.TimelineEntry;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.World;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The commands that inspect the execution. */
@@ -62,7 +59,9 @@ final class LookCommands {
         if (items.isEmpty()) {
             view.text("nothing is pending");
         }
-        session.inspect(LookCommands::cuts).forEach(view::text);
+        if (session.position() > 0) {
+            session.timeline().step(session.position()).cuts().forEach(link -> view.text("cut: " + link));
+        }
     }
 
     /** Formats an item, without its sender and receiver if the group heading shows them. */
@@ -71,18 +70,6 @@ final class LookCommands {
         return item.name().startsWith(ends) && item.event() instanceof Deliver
                 ? item.name().substring(ends.length())
                 : item.event().line();
-    }
-
-    private static List<String> cuts(World world) {
-        List<String> cuts = new ArrayList<>();
-        for (Node from : world.nodes()) {
-            for (Node to : world.nodes()) {
-                if (world.network().isCut(from, to)) {
-                    cuts.add("cut: " + from.name() + " -> " + to.name());
-                }
-            }
-        }
-        return cuts;
     }
 
     private void state(String arguments) {

@@ -36,7 +36,7 @@ public final class JsonEvents implements Export {
                 .put("heddleEvents", VERSION)
                 .put("target", header.target())
                 .put("bugs", header.bugs())
-                .put("network", header.network().name().toLowerCase(Locale.ROOT))
+                .put("network", header.network().id())
                 .put("timing", header.timing().id())
                 // As text: JavaScript cannot represent every long.
                 .put("seed", Long.toString(header.seed()))

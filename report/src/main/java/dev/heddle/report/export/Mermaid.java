@@ -1,5 +1,6 @@
 package dev.heddle.report.export;
 
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.schedule.Event;
@@ -149,8 +150,7 @@ public final class Mermaid implements Export {
         /** Truncates text and escapes Mermaid and HTML metacharacters as numeric entities. */
         private static String escaped(String text, int longest) {
             StringBuilder out = new StringBuilder();
-            String shown = text.length() <= longest ? text : text.substring(0, longest) + "\u2026";
-            shown.codePoints().forEach(c -> {
+            Excerpt.of(text, longest).codePoints().forEach(c -> {
                 if (Character.isLetterOrDigit(c) || " .,=()[]/_+-\u2192\u2026".indexOf(c) >= 0) {
                     out.appendCodePoint(c);
                 } else {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.check;
 
+import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.internal.ScenarioMethods;
@@ -76,6 +77,6 @@ public record ScenarioName(String type, String method) {
     }
 
     String simpleName() {
-        return type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
+        return ApplicationCode.simpleName(type);
     }
 }

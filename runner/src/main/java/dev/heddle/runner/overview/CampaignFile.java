@@ -56,7 +56,7 @@ public record CampaignFile(FuzzResult result) {
         Header header = result.options().header();
         String subject = header.target() + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs()))
                 + " \u00b7 " + Quantity.of(header.nodes(), "node") + " \u00b7 "
-                + header.network().name().toLowerCase(Locale.ROOT)
+                + header.network().id()
                 + " \u00b7 seed " + header.seed() + " \u00b7 strategy " + result.options().strategy().id();
         List<Kind> kinds = result.finds().stream().map(this::kind).toList();
         CampaignPage page = new CampaignPage(subject, figures(), kinds, sections());

@@ -1,5 +1,6 @@
 package dev.heddle.runner.schedule;
 
+import static dev.heddle.harness.schedule.ApplicationCode.simpleName;
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.RunDirectory;
@@ -56,7 +57,7 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         }
         Header header = file.schedule().header();
         String invariant = header.violation().isEmpty() ? "" : "-" + header.violation().split(" ")[0];
-        return (simple(header.target()) + invariant).replaceAll("[^A-Za-z0-9_.-]", "-");
+        return (simpleName(header.target()) + invariant).replaceAll("[^A-Za-z0-9_.-]", "-");
     }
 
     /** Writes the test class into a source folder. An existing class is kept, as it replays the whole corpus. */
@@ -103,10 +104,6 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
                     @HeddleTest(%s)
                     void holds() {}
                 }
-                """.formatted(header.target().substring(0, dot), path, simple(testClass()), arguments);
-    }
-
-    private static String simple(String className) {
-        return className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
+                """.formatted(header.target().substring(0, dot), path, simpleName(testClass()), arguments);
     }
 }

@@ -16,7 +16,7 @@ public record OrderPlan(long seed, StartDate beginsAt, int executions, long nano
     public static final long UNTIMED = Long.MAX_VALUE;
 
     /** Returns true if each test gets as many orders as the time allows and as it needs. */
-    public boolean isTimed() {
+    boolean isTimed() {
         return nanos != UNTIMED;
     }
 }

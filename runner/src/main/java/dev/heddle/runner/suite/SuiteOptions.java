@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.Corpus;

@@ -4,7 +4,6 @@ import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.audit.TraceComparison.Difference;
-import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -18,7 +17,6 @@ import dev.heddle.runner.process.Launch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,8 +75,7 @@ final class AuditCommand extends Subcommand {
             }
             output().heading(schedule == null ? "seed " + header.seed() + ": " + subject : subject);
             Audit audit = new Audit(plan, environment().freshJvm(), childArguments());
-            IntFunction<Target> targets = opened::ofSize;
-            return report(audit.run(() -> targets.apply(header.nodes())), header);
+            return report(audit.run(() -> opened.ofSize(header.nodes())), header);
         }
     }
 

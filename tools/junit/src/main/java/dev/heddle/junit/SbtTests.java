@@ -2,7 +2,6 @@ package dev.heddle.junit;
 
 import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
 import java.util.LinkedHashMap;
 import java.util.List;

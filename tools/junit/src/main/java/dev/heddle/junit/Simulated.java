@@ -2,7 +2,6 @@ package dev.heddle.junit;
 
 import dev.heddle.runner.suite.OrderPlan;
 
-import dev.heddle.runner.suite.SuiteOptions;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;

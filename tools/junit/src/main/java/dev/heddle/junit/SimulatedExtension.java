@@ -4,7 +4,6 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.OrderPlan;
-import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.TestVerdict;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,5 @@
 package dev.heddle.api.internal.command;
 
-import dev.heddle.jvm.Instructions;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;

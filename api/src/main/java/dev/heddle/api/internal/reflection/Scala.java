@@ -1,7 +1,6 @@
 package dev.heddle.api.internal.reflection;
 
 import dev.heddle.harness.schedule.ScalaParts;
-import dev.heddle.jvm.Instructions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.heddle.cli.distribution;
 
+import java.nio.charset.StandardCharsets;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
@@ -78,7 +79,7 @@ final class CommandSettings {
             } else {
                 try (Stream<Path> all = Files.walk(path)) {
                     for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                        sum.update(path.relativize(file).toString().replace('\\', '/').getBytes());
+                        sum.update(path.relativize(file).toString().replace('\\', '/').getBytes(StandardCharsets.UTF_8));
                         sum.update(Files.readAllBytes(file));
                     }
                 }
@@ -90,6 +91,6 @@ final class CommandSettings {
     }
 
     private static void add(CRC32 sum, ZipEntry entry) {
-        sum.update((entry.getName() + entry.getCrc()).getBytes());
+        sum.update((entry.getName() + entry.getCrc()).getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -15,11 +15,11 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
     private static final int MAX_COMPARED = 400;
 
     /** Returns a line with the event's number, file and line. */
-    public String headline() {
+    String headline() {
         return "diverged at event " + divergence.event() + " (" + file.place(divergence.event()) + ")";
     }
 
-    public List<String> lines() {
+    List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("  expected: " + Shortened.line(divergence.expected()));
         if (divergence.hindrance() != null) {
@@ -35,7 +35,7 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
         return lines;
     }
 
-    public Json json() {
+    Json json() {
         return new Json()
                 .put("event", divergence.event())
                 .put("line", file.line(divergence.event()))
