@@ -37,7 +37,7 @@ public record Availability(Definition scenario, Duration limit,
 
     @Override
     public Monitor newMonitor() {
-        return new Waits();
+        return new AvailabilityMonitor();
     }
 
     @Override
@@ -45,7 +45,7 @@ public record Availability(Definition scenario, Duration limit,
         return "a singleton that has started, or a command in an execution with a complete fair end";
     }
 
-    private final class Waits implements FairEndMonitor {
+    private final class AvailabilityMonitor implements FairEndMonitor {
 
         /** The first command with each text. */
         private final Map<String, ClientEvent> commands = new LinkedHashMap<>();

@@ -34,11 +34,11 @@ final class Suspects {
         if (afterSecond.contains(first) && afterFirst.contains(second) || permuted(a, b)) {
             suspects.add(ORDER);
         }
-        if (number(a, 10) && number(b, 10)) {
+        if (isNumber(a, 10) && isNumber(b, 10)) {
             suspects.addAll(List.of(CLOCK, RANDOM));
         } else if (a.matches("[0-9a-f]{5,16}") && b.matches("[0-9a-f]{5,16}")) {
             suspects.addAll(List.of(HASH, CLOCK));
-        } else if (number(a, 1) && number(b, 1)) {
+        } else if (isNumber(a, 1) && isNumber(b, 1)) {
             suspects.addAll(List.of(RANDOM, STATIC, CLOCK, HASH));
         }
         int count = Math.max(suspects.size(), 3);
@@ -68,7 +68,7 @@ final class Suspects {
         return line.substring(from, to);
     }
 
-    private static boolean number(String text, int digits) {
+    private static boolean isNumber(String text, int digits) {
         return text.matches("-?[0-9]{" + digits + ",}");
     }
 

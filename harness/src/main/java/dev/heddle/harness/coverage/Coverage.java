@@ -129,7 +129,7 @@ public final class Coverage {
     }
 
     public Growth growth() {
-        long[] meetings = LongStream.concat(Arrays.stream(messages.firsts()), Arrays.stream(timers.firsts())).toArray();
-        return new Growth(messages.firstsOfKinds(), meetings, transitions.firstsOfKinds());
+        long[] combinations = LongStream.concat(Arrays.stream(messages.firsts()), Arrays.stream(timers.firsts())).toArray();
+        return new Growth(messages.firstsOfKinds(), combinations, transitions.firstsOfKinds());
     }
 }

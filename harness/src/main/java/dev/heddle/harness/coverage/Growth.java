@@ -8,20 +8,20 @@ import java.util.Arrays;
  *
  * <p>Each component lists the executions in which something was first covered, in any order.
  */
-public record Growth(long[] messages, long[] meetings, long[] transitions) {
+public record Growth(long[] messages, long[] combinations, long[] transitions) {
     /**
      * The coverage of the first executions.
      *
      * @param executions the number of executions
      * @param messages the number of kinds of message
-     * @param meetings the number of combinations of a message, timer or task with the mode of its node
+     * @param combinations the number of combinations of a message, timer or task with the mode of its node
      * @param transitions the number of different changes of mode
      */
-    public record Point(long executions, int messages, int meetings, int transitions) {}
+    public record Point(long executions, int messages, int combinations, int transitions) {}
 
     /** Returns the coverage after a number of executions. */
     public Point at(long executions) {
-        return new Point(executions, below(messages, executions), below(meetings, executions),
+        return new Point(executions, below(messages, executions), below(combinations, executions),
                 below(transitions, executions));
     }
 

@@ -91,10 +91,10 @@ public final class FailureTracker {
      * Records the first exception of the step. Ignores consequences of injected faults and exceptions of crashed nodes.
      */
     public void failed(Failure uncaught) {
-        boolean mute = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
-        if (!mute && !refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
+        boolean down = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
+        if (!down && !refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
             uncontrolled(refusals.get(refusals.size() - 1));
-        } else if (failure == null && !mute && !InjectedException.causes(uncaught.cause())) {
+        } else if (failure == null && !down && !InjectedException.causes(uncaught.cause())) {
             failure = uncaught;
         }
     }

@@ -234,7 +234,7 @@ public final class Node {
     }
 
     /** Runs code as if the node were down, so that it has no effect on others. */
-    public void whileMute(Runnable body) {
+    public void asIfDown(Runnable body) {
         boolean before = up;
         up = false;
         try {

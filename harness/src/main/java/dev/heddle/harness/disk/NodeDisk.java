@@ -22,9 +22,9 @@ public final class NodeDisk {
     private boolean used;
     private boolean faulty;
     private boolean hasFiles;
-    private Operation lethal;
+    private Operation crashOperation;
     private int operationsLeft;
-    private Runnable loss;
+    private Runnable onCrash;
 
     /** Appends a record to the unsynced tail. */
     public void write(Object immutableRecord) {
@@ -107,9 +107,9 @@ public final class NodeDisk {
 
     /** Called after an operation. Throws a {@link ProcessEnded} if the node crashes at this point. */
     public void done(Operation operation) {
-        if (lethal == operation && --operationsLeft == 0) {
-            lethal = null;
-            loss.run();
+        if (crashOperation == operation && --operationsLeft == 0) {
+            crashOperation = null;
+            onCrash.run();
             throw new ProcessEnded();
         }
     }
@@ -132,7 +132,7 @@ public final class NodeDisk {
     }
 
     /** Removes all injected errors that have not happened yet. */
-    public void mend() {
+    public void clearErrors() {
         due.clear();
     }
 
@@ -144,17 +144,17 @@ public final class NodeDisk {
     /**
      * Crashes the node at a point of the handler that is about to run.
      *
-     * @param onLoss called at the crash, to stop the node from having any further effect
+     * @param action called at the crash, to stop the node from having any further effect
      */
-    public void losePowerAt(DiskPoint point, Runnable onLoss) {
-        lethal = point.operation();
+    public void crashAt(DiskPoint point, Runnable action) {
+        crashOperation = point.operation();
         operationsLeft = point.count();
-        loss = onLoss;
+        onCrash = action;
     }
 
     /** Removes the crash point if it was not reached. */
-    public void keepPower() {
-        lethal = null;
+    public void cancelCrash() {
+        crashOperation = null;
     }
 
     /** Allows a starting node to write. */
@@ -189,7 +189,7 @@ public final class NodeDisk {
         hasFiles = false;
         journal.clear();
         due.clear();
-        lethal = null;
+        crashOperation = null;
         synced = 0;
     }
 }

@@ -15,11 +15,11 @@ public final class FaultKind {
     private final List<Move> moves;
     private final Set<NetworkKind> networks;
     private final FaultKind cause;
-    private final Standing standing;
+    private final Severity severity;
     private final Predicate<World> hasSubject;
 
     /** The group that decides which options switch a fault on. */
-    private enum Standing {
+    private enum Severity {
         /** A fault that every target is expected to tolerate. */
         COMMON,
         /** A fault that may break a correct target. Enabled by name, by {@code all}, or by the target itself. */
@@ -36,7 +36,7 @@ public final class FaultKind {
      * @param moves the moves that cause the fault
      */
     FaultKind(String id, List<Verb> verbs, List<Move> moves) {
-        this(id, verbs, moves, EnumSet.allOf(NetworkKind.class), null, Standing.COMMON, world -> true);
+        this(id, verbs, moves, EnumSet.allOf(NetworkKind.class), null, Severity.COMMON, world -> true);
     }
 
     /** Creates a fault with one kind of event line and one move. */
@@ -46,39 +46,39 @@ public final class FaultKind {
 
     private FaultKind(
             String id, List<Verb> verbs, List<Move> moves, Set<NetworkKind> networks, FaultKind cause,
-            Standing standing, Predicate<World> hasSubject) {
+            Severity severity, Predicate<World> hasSubject) {
         this.id = id;
         this.verbs = List.copyOf(verbs);
         this.moves = List.copyOf(moves);
         this.networks = networks;
         this.cause = cause;
-        this.standing = standing;
+        this.severity = severity;
         this.hasSubject = hasSubject;
     }
 
     /** Returns this fault, restricted to one kind of network. */
     FaultKind on(NetworkKind network) {
-        return new FaultKind(id, verbs, moves, EnumSet.of(network), cause, standing, hasSubject);
+        return new FaultKind(id, verbs, moves, EnumSet.of(network), cause, severity, hasSubject);
     }
 
     /** Returns a copy that is enabled only in executions that also enable {@code other}. */
     FaultKind after(FaultKind other) {
-        return new FaultKind(id, verbs, moves, networks, other, standing, hasSubject);
+        return new FaultKind(id, verbs, moves, networks, other, severity, hasSubject);
     }
 
     /** Returns this fault, switched on only on request because a correct target may fail to tolerate it. */
     FaultKind harsh() {
-        return new FaultKind(id, verbs, moves, networks, cause, Standing.HARSH, hasSubject);
+        return new FaultKind(id, verbs, moves, networks, cause, Severity.HARSH, hasSubject);
     }
 
     /** Returns this fault, switched on only by name because hardly any target tolerates it. */
     FaultKind byzantine() {
-        return new FaultKind(id, verbs, moves, networks, cause, Standing.BYZANTINE, hasSubject);
+        return new FaultKind(id, verbs, moves, networks, cause, Severity.BYZANTINE, hasSubject);
     }
 
     /** Returns this fault, which acts only in executions that meet a condition. */
     FaultKind actingIf(Predicate<World> condition) {
-        return new FaultKind(id, verbs, moves, networks, cause, standing, condition);
+        return new FaultKind(id, verbs, moves, networks, cause, severity, condition);
     }
 
     /** Returns false if an execution that has ended had nothing that the fault acts on, such as a disk. */
@@ -108,12 +108,12 @@ public final class FaultKind {
 
     /** Returns true if every target is expected to tolerate the fault. */
     boolean isCommon() {
-        return standing == Standing.COMMON;
+        return severity == Severity.COMMON;
     }
 
     /** Returns true if the fault is not part of {@code all}. */
     boolean isByzantine() {
-        return standing == Standing.BYZANTINE;
+        return severity == Severity.BYZANTINE;
     }
 
     /** Returns the fault that this fault is enabled together with (see {@link #after}), or this fault itself. */

@@ -16,7 +16,7 @@ record Skew(String node, long aheadMillis) implements NodeAction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final Pattern REST = Pattern.compile("([^ ]+) (\\+0|[+-][1-9][0-9]{0,8})ms");
     /** The share of actions that correct a clock. */
-    private static final double MENDED = 0.25;
+    private static final double CORRECTIONS = 0.25;
 
     private static final Move MOVE = new Move.WhileBusy("skew", 0.001, 0.05) {
         @Override
@@ -27,7 +27,7 @@ record Skew(String node, long aheadMillis) implements NodeAction {
         @Override
         public Action at(World world, int i, Rng rng) {
             int most = (int) world.options().maxClockSkew().toMillis();
-            int drawn = rng.chance(MENDED) ? 0 : rng.nextInt(2 * most + 1) - most;
+            int drawn = rng.chance(CORRECTIONS) ? 0 : rng.nextInt(2 * most + 1) - most;
             Skew one = new Skew(world.name(i), drawn);
             return one.possible(world) ? one : null;
         }

@@ -19,7 +19,7 @@ final class Pct extends FirstByKey {
     private static final double GREATEST_CHANCE = 0.1;
 
     private final double chance;
-    private final Map<Long, Long> fallen = new HashMap<>();
+    private final Map<Long, Long> demoted = new HashMap<>();
 
     Pct(Rng rng) {
         this(rng, rng.nextLogUniform(LEAST_CHANCE, GREATEST_CHANCE));
@@ -34,16 +34,16 @@ final class Pct extends FirstByKey {
     @Override
     long key(Message message) {
         long channel = channel(message);
-        Long behind = fallen.get(channel);
+        Long behind = demoted.get(channel);
         return behind == null ? priority(channel) : behind;
     }
 
     @Override
     boolean chose(World world, Message message) {
-        boolean falls = rng.chance(chance);
-        if (falls) {
-            fallen.put(channel(message), (Long.MAX_VALUE >>> 1) + world.deliveries());
+        boolean demotes = rng.chance(chance);
+        if (demotes) {
+            demoted.put(channel(message), (Long.MAX_VALUE >>> 1) + world.deliveries());
         }
-        return falls;
+        return demotes;
     }
 }

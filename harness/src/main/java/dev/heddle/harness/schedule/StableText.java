@@ -23,8 +23,8 @@ public final class StableText {
      * Rethrows errors that Heddle itself uses to end a step. Returns normally for everything that the target throws.
      */
     public static void passOn(Throwable thrown) {
-        boolean targets = thrown instanceof StackOverflowError || thrown instanceof OutOfMemoryError;
-        if (thrown instanceof VirtualMachineError own && !targets) {
+        boolean ofTarget = thrown instanceof StackOverflowError || thrown instanceof OutOfMemoryError;
+        if (thrown instanceof VirtualMachineError own && !ofTarget) {
             throw own;
         }
     }

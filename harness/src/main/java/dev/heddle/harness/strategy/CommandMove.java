@@ -25,7 +25,7 @@ final class CommandMove extends Move {
     private int left;
     private int issued;
     /** The share of commands that go to the node that last served their client; negative until it is drawn. */
-    private double loyalty = -1;
+    private double returnShare = -1;
     private int read;
     private final Map<String, Integer> serving = new HashMap<>();
 
@@ -80,8 +80,8 @@ final class CommandMove extends Move {
         if (server == null) {
             return false;
         }
-        loyalty = loyalty < 0 ? rng.nextDouble() : loyalty;
-        return rng.chance(loyalty);
+        returnShare = returnShare < 0 ? rng.nextDouble() : returnShare;
+        return rng.chance(returnShare);
     }
 
     /** Returns the node that last served the client, or null if there is none or it is down. */

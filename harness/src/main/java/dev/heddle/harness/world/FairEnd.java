@@ -56,7 +56,7 @@ public final class FairEnd {
         pendingEvents.network().healAll();
         for (Node node : nodes) {
             node.skewNanos(0);
-            node.disk().mend();
+            node.disk().clearErrors();
         }
         pendingEvents.time().stopFaults(nodes);
         overNanos = untilNanos;

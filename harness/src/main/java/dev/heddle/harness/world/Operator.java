@@ -44,12 +44,12 @@ public final class Operator {
      */
     public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
         Node node = next.receiver().node();
-        node.disk().losePowerAt(point, () -> {
+        node.disk().crashAt(point, () -> {
             world.failures.faultInHandler();
             world.nodes.down(node);
         });
         world.threads().atEndOfStep(() -> {
-            node.disk().keepPower();
+            node.disk().cancelCrash();
             happened.accept(!node.up());
             if (!node.up()) {
                 stopCrashed(node);

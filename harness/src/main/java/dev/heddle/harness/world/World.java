@@ -120,7 +120,7 @@ public final class World {
 
     /** Runs an execution; see {@link ExecutionThreads#run}. */
     public void run(BooleanSupplier nextStep) {
-        threads().run(nextStep, () -> nodes().forEach(node -> node.whileMute(() -> system.abandon(node))),
+        threads().run(nextStep, () -> nodes().forEach(node -> node.asIfDown(() -> system.abandon(node))),
                 system::observe);
     }
 

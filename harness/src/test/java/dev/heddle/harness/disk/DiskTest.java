@@ -168,7 +168,7 @@ class DiskTest {
     @Test
     void powerFailsAfterTheGivenOperation() {
         disk.mount();
-        disk.losePowerAt(new DiskPoint(DiskPoint.Operation.SYNC, 2), () -> disk.crash(0));
+        disk.crashAt(new DiskPoint(DiskPoint.Operation.SYNC, 2), () -> disk.crash(0));
         disk.write("a");
         disk.sync();
         disk.write("b");
@@ -183,8 +183,8 @@ class DiskTest {
     @Test
     void keepPowerCancelsAPlannedPowerLoss() {
         disk.mount();
-        disk.losePowerAt(new DiskPoint(DiskPoint.Operation.WRITE, 1), () -> disk.crash(0));
-        disk.keepPower();
+        disk.crashAt(new DiskPoint(DiskPoint.Operation.WRITE, 1), () -> disk.crash(0));
+        disk.cancelCrash();
         disk.write("a");
         assertEquals(List.of("a"), disk.records());
     }

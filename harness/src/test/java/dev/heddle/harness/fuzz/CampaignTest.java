@@ -65,7 +65,7 @@ class CampaignTest {
         Campaign one = setup.campaign().covering();
         CampaignResult result = one.run(NO_TICK);
         assertEquals(700, result.tally().executions());
-        assertTrue(one.tally().coverage().growth().at(700).meetings() > 0);
+        assertTrue(one.tally().coverage().growth().at(700).combinations() > 0);
         for (int jobs : new int[] {2, 3}) {
             Campaign several = setup.jobs(jobs).campaign().covering();
             assertEquals(result.tally().deliveries(), several.run(NO_TICK).tally().deliveries());

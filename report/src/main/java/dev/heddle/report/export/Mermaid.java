@@ -27,7 +27,7 @@ public final class Mermaid implements Export {
     private static final int MAX_TEXT = 70;
     private static final int MAX_CHANGES = 110;
     private static final int MAX_DETAIL = 400;
-    private static final String BROKEN = "rgb(255, 214, 210)";
+    private static final String VIOLATION_COLOR = "rgb(255, 214, 210)";
 
     @Override
     public String write(SpaceTime execution) {
@@ -77,7 +77,7 @@ public final class Mermaid implements Export {
         private String foot() {
             return execution.violation() == null
                     ? ""
-                    : "  rect " + BROKEN + "\n"
+                    : "  rect " + VIOLATION_COLOR + "\n"
                             + over(execution.violation().invariant() + " is violated: "
                                     + execution.violation().detail(), MAX_DETAIL)
                             + "  end\n";

@@ -108,7 +108,7 @@ public record CoverageReport(Coverage coverage, long executions, Collection<Faul
         List<Growth.Point> points = places().mapToObj(growth::at).toList();
         return new GrowthChart("Coverage growth", executions, List.of(
                 curve("kinds of message", points, Growth.Point::messages),
-                curve("kind of message or timer, with mode of node", points, Growth.Point::meetings),
+                curve("kind of message or timer, with mode of node", points, Growth.Point::combinations),
                 curve("changes of mode", points, Growth.Point::transitions)));
     }
 
@@ -127,7 +127,7 @@ public record CoverageReport(Coverage coverage, long executions, Collection<Faul
     }
 
     private static List<String> row(Growth.Point point) {
-        return LongStream.of(point.executions(), point.messages(), point.meetings(), point.transitions())
+        return LongStream.of(point.executions(), point.messages(), point.combinations(), point.transitions())
                 .mapToObj(Quantity::of)
                 .toList();
     }

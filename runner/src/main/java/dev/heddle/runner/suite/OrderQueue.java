@@ -100,7 +100,7 @@ final class OrderQueue {
             }
         }
         Entry best = entries.stream().filter(this::canRun).min(plan.isTimed()
-                ? Comparator.comparing((Entry entry) -> entry.nextOrder > 0).thenComparingDouble(OrderQueue::service)
+                ? Comparator.comparing((Entry entry) -> entry.nextOrder > 0).thenComparingDouble(OrderQueue::timePerOpenTest)
                 : Comparator.comparingInt(entry -> entry.workers)).orElse(null);
         if (best == null) {
             return null;
@@ -125,7 +125,7 @@ final class OrderQueue {
         return entry.workers == 0 || entry.outlook().orders() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
     }
 
-    private static double service(Entry entry) {
+    private static double timePerOpenTest(Entry entry) {
         ClassSearch.Outlook outlook = entry.outlook();
         double repetition = (outlook.orders() + 1.0) / (outlook.distinctOrders() + 1.0);
         double expectedNanos =

@@ -83,7 +83,7 @@ final class ReplayCommand extends Subcommand {
         }
         List<ReplayVerdict> verdicts = new ArrayList<>();
         for (String file : files) {
-            ReplayVerdict verdict = replayOrSay(file);
+            ReplayVerdict verdict = replayOrError(file);
             verdicts.add(verdict);
             if (verdict.result() == null) {
                 output().remark(verdict.message());
@@ -117,7 +117,7 @@ final class ReplayCommand extends Subcommand {
         }
     }
 
-    private ReplayVerdict replayOrSay(String file) {
+    private ReplayVerdict replayOrError(String file) {
         try {
             return replay(file);
         } catch (UsageException | HookError e) {
