@@ -3,18 +3,20 @@ package dev.heddle.api;
 /** The {@code main} method of an application, as in {@code () -> ShopApplication.main(new String[0])}. */
 @FunctionalInterface
 public interface ApplicationMain {
+    /** Starts the application. */
     void run() throws Exception;
 
     /** A {@code main} method whose arguments depend on the node. */
     @FunctionalInterface
     interface OfNode {
-        /** @param node the number of the node: 1 for {@code n1} */
+        /** Starts the application on the node with this number: 1 for {@code n1}. */
         void run(int node) throws Exception;
     }
 
     /** A {@code main} method itself, as in {@code ShopApplication::main}. */
     @FunctionalInterface
     interface WithArguments {
+        /** Starts the application with the arguments of its process. */
         void run(String[] arguments) throws Exception;
     }
 }

@@ -16,7 +16,9 @@ public interface Check {
     /** Sets the seed; 1 by default. The same seed gives the same executions and the same result. */
     Check seed(long value);
 
-    /** Sets the maximum number of executions; 0 for 1,000, or for no limit if a time is given. */
+    /**
+     * Sets the maximum number of executions; 0, the default, means 1,000 without a time limit and no maximum with one.
+     */
     Check executions(long value);
 
     /** Sets the time limit of the search; none by default. */
@@ -67,13 +69,16 @@ public interface Check {
     /** Sets the ids of invariants that are not checked, such as {@code no-changed-message}. */
     Check skipInvariants(String... values);
 
-    /** Sets the strategy; empty for the default. */
+    /**
+     * Sets the strategy that orders messages in asynchronous time, as {@code heddle list} names it; empty for the
+     * default.
+     */
     Check strategy(String value);
 
     /** Sets the maximum number of deliveries in an execution; 0 for the scenario's limits. */
     Check maxDeliveries(long value);
 
-    /** Sets the number of workers; 1 by default. It does not change the result. */
+    /** Sets the number of workers; 1 by default, and for a value below 1. It does not change the result. */
     Check jobs(int value);
 
     /** Sets the folder of schedules that are replayed first; {@code src/test/heddle} by default. */

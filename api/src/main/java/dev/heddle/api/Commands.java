@@ -61,8 +61,8 @@ public interface Commands {
     }
 
     /**
-     * Returns true if clients should prefer the node that gave this answer, as they prefer a leader. By default they
-     * prefer none.
+     * Returns true if a client should send its next commands to the node that gave this answer, as it would to a
+     * leader. False by default.
      *
      * @param answer the text made by {@link #response}
      */

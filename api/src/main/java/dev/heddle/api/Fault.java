@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 
 /** A fault that a system may have to {@linkplain Scenario#tolerates tolerate}. docs/faults.md has the details. */
 public enum Fault {
-    /** A node crashes, and restarts later. With {@code weight("recover", 0)}, it stays down until the fair end. */
+    /**
+     * A node crashes, and restarts later. With {@code weight("recover", 0)}, it stays down until the {@linkplain
+     * Scenario#settles fair end}.
+     */
     CRASH,
     /** Several nodes crash at the same moment. Needs {@link #CRASH}. */
     OUTAGE,
@@ -40,7 +43,10 @@ public enum Fault {
     CORRUPT,
     /** An actor throws an exception instead of handling a message. */
     EXCEPTION,
-    /** An operation of a {@link Disk} fails, or a crash tears a record. Needs nodes that are actors. */
+    /**
+     * An operation on a file or a {@link Disk} fails, the disk is full, or a crash tears the last record of a {@code
+     * Disk}.
+     */
     STORAGE,
     /** A node's clocks jump; see {@link Scenario#maxClockSkew}. */
     SKEW,

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A main class with a class path of its own: a server, or another version of the application. Its classes and
- * libraries do not meet those of the scenario, so it may have another Scala, another logging and another Akka.
+ * libraries are isolated from those of the scenario, so it may have other versions of Scala, Akka or a logging library.
  *
  * @param mainClass the full name of the class with the {@code main} method
  * @param classPath the folders and jars

@@ -96,11 +96,12 @@ public interface Property {
 
     /**
      * Returns {@code no-leaks}: commands leave no actors, threads, timers, connections or waiting messages behind.
-     * Things from before the first command do not count, and things that one step creates count once.
+     * Resources that existed before the first command do not count, and those that one step creates, such as the
+     * threads of a pool, count as one.
      *
      * @param within the time in which the system cleans up, which must exceed its timeouts
-     * @param allowed the number that one node may keep from each place in the code, such as one actor for each customer
-     *     of the scenario
+     * @param allowed the number of resources that one node may keep from each place in the code, such as one actor for
+     *     each customer of the scenario
      * @throws IllegalArgumentException if {@code allowed} is negative
      */
     static Property noLeaks(Duration within, int allowed) {
@@ -120,7 +121,10 @@ public interface Property {
         return DefinedProperty.of(GeneralInvariants.noUnhandledMessages());
     }
 
-    /** Returns {@code answers-are-durable}: events are not lost if a client was answered in the same handler. */
+    /**
+     * Returns {@code answers-are-durable}: if a handler persists events and answers a client, those events are not
+     * lost.
+     */
     static Property answersAreDurable() {
         return DefinedProperty.of(GeneralInvariants.answersAreDurable());
     }
@@ -133,11 +137,14 @@ public interface Property {
         return DefinedProperty.of(GeneralInvariants.stateSurvivesRestart());
     }
 
-    /** The property {@code linearizability}. Its methods return changed copies. Texts are those of schedules. */
+    /**
+     * The property {@code linearizability}. Its methods return changed copies. Their predicates get commands and
+     * answers as the texts that schedules show.
+     */
     interface Linearizable extends Property {
 
         /**
-         * Declares the answers that are no results.
+         * Declares the answers that are not the result of their command. The model does not get them.
          *
          * @param refusal accepts the answers which say that the command had no effect
          * @param unknown accepts the answers which leave its effect open, such as a timeout
@@ -150,7 +157,7 @@ public interface Property {
         /** Allows the system to carry out a repeated command twice. */
         Linearizable withRepetitions();
 
-        /** Sets the number of steps after which a check is left undecided; 100,000 by default. */
+        /** Sets the number of applications of the model after which a check is left undecided; 100,000 by default. */
         Linearizable withBound(int steps);
     }
 }

@@ -46,8 +46,8 @@ import java.util.stream.Stream;
  *
  * <p>Nodes are either processes or, as here, actors from {@code Actors.node}. All times are virtual. The methods that
  * add something return this scenario. They throw an {@link IllegalArgumentException} for a scenario without nodes, for
- * two nodes or properties of the same name, and for the values that they describe. The search then ends with its
- * message.
+ * two nodes or properties of the same name, and for the invalid values that each method describes. The search then ends
+ * with the exception's message.
  */
 public final class Scenario {
 
@@ -130,7 +130,7 @@ public final class Scenario {
      *
      * @param type the interface through which actors call the service
      * @param factory creates the stand-in, or a mock, for each execution
-     * @throws IllegalArgumentException if the type is no interface
+     * @throws IllegalArgumentException if the type is not an interface
      */
     public static <T> StandIn<T> standIn(Class<T> type, Supplier<? extends T> factory) {
         return new StandIn<>(type, factory);
@@ -154,7 +154,7 @@ public final class Scenario {
      * with their own main method, which is the new version. Files and journals stay. Some executions roll back, unless
      * {@code weight("roll-back", 0)} is set. {@link ProcessSpec#upgradedFrom} overrides this for one process.
      *
-     * @throws IllegalArgumentException if the nodes are no processes
+     * @throws IllegalArgumentException if the nodes are not processes
      */
     public Scenario upgradesFrom(Program old) {
         if (!definition.hasProcesses()) {
@@ -366,8 +366,8 @@ public final class Scenario {
     }
 
     /**
-     * Sets the weight of a kind of event, relative to a delivery: 0 or more. {@code heddle list} shows the kinds. By
-     * default, each execution draws its own weights.
+     * Sets how often the search chooses a kind of event, relative to the delivery of a message: 0 (never) or more.
+     * {@code heddle list} shows the kinds. By default, each execution draws its own weights.
      */
     public Scenario weight(String kind, double value) {
         definition.weights.put(kind, value);
@@ -382,7 +382,7 @@ public final class Scenario {
 
     /**
      * Sets the function that lists the variants of a message for the fault {@code corrupt}. It must return the same
-     * order in every run. By default, they are copies of a record, see {@link Corruptions#ofRecord}.
+     * order in every run. By default, the variants are changed copies of a record; see {@link Corruptions#ofRecord}.
      */
     public Scenario corruptions(Function<Object, List<Object>> value) {
         definition.corruptions = Objects.requireNonNull(value, "corruptions");
@@ -421,8 +421,8 @@ public final class Scenario {
     }
 
     /**
-     * Sets the function that renders messages in schedules. It must return the same text in every run, and one line
-     * for each distinguishable message.
+     * Sets the function that renders messages in schedules. It must return the same text in every run, in one line, and
+     * different texts for different messages.
      */
     public Scenario messageText(Function<Object, String> value) {
         definition.messageText = value;

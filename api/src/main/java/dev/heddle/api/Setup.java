@@ -35,7 +35,7 @@ public interface Setup {
     }
 
     /**
-     * Declares a bug that needs more to have an effect, and returns true if it is on.
+     * Declares a bug that has an effect only with certain options, and returns true if it is on.
      *
      * @param options the scenario's options that are set with the bug, unless the user sets them
      * @param needs further options of the command line that the user has to give
@@ -59,8 +59,8 @@ public interface Setup {
     }
 
     /**
-     * Declares an option whose values are the constants of an enum, in lower case. Given without a value, it is
-     * {@code on}.
+     * Declares an option whose values are the constants of an enum, in lower case. If the user gives the option without
+     * a value, it is the constant {@code ON}.
      *
      * @param otherwise the value if the user sets none
      * @throws IllegalArgumentException if the user's value is none of the constants

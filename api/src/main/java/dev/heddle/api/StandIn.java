@@ -86,7 +86,7 @@ public final class StandIn<T> implements Service<T> {
         return result instanceof CompletionStage<?> stage ? after(arrived, stage) : Scala.after(arrived, result);
     }
 
-    /** The real service is thread-safe, so the stand-in need not be. */
+    /** Calls the stand-in without preemption, so that it acts like the thread-safe service that it replaces. */
     private @Nullable Object callAtomically(SimulatedThread caller, Method method, Object[] arguments)
             throws Throwable {
         Runnable end = caller.withoutPreemption();

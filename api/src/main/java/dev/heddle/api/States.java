@@ -17,7 +17,9 @@ public interface States {
     /** Returns the state of a simulated service, or the stand-in for one. */
     <S> S of(Service<S> service);
 
-    /** Returns the value of a field of a node's actor, which may be private. The search ends if there is none. */
+    /**
+     * Returns the value of a field of a node's actor, which may be private. The search ends if there is no such field.
+     */
     <T> T field(NodeSpec<?> node, String name);
 
     /** Returns true if the node is up and its actor has not stopped. */
@@ -27,9 +29,10 @@ public interface States {
     int crashes(NodeSpec<?> node);
 
     /**
-     * Returns the running actors, or states of persistent actors, of this type on all nodes. Those of a {@link Program}
-     * are found by the name of the type, and can always be counted. Reading one returns a copy, and ends the search
-     * unless it is a value with the same fields in both class paths.
+     * Returns the running actors, or states of persistent actors, of this type on all nodes. A {@link Program} has
+     * classes of its own, so its actors are found by the name of the type. They always count in the size of the list.
+     * Reading such an element returns a copy, and ends the search if the element is not a value with the same fields in
+     * both class paths.
      */
     <T> List<T> all(Class<T> type);
 

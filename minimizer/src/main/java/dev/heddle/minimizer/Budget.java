@@ -10,7 +10,7 @@ final class Budget {
     /** The last quarter of the time is reserved for required work. */
     private static final int RESERVED_PART = 4;
 
-    /** Only the steps of a replay between these two count: cheap replays are unlimited, and costly ones get a few. */
+    /** A replay costs its steps from FREE_STEPS to MAX_STEPS. So short replays are free, and a few long ones fit. */
     private static final long FREE_STEPS = 20_000;
     private static final long MAX_STEPS = 100_000;
 

@@ -34,12 +34,12 @@ public final class FactoryPool {
         take(null);
     }
 
-    /** See {@link TargetSource#factory}. */
+    /** Returns a factory that no running worker uses; see {@link TargetSource#factory}. */
     public TargetFactory idle() {
         return take(null);
     }
 
-    /** See {@link TargetSource#forWorker}. */
+    /** Reserves a factory for the calling thread until that thread has ended. */
     public TargetFactory forWorker() {
         return take(Thread.currentThread());
     }

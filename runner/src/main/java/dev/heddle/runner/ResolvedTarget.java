@@ -172,7 +172,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return new Replayer(own, own.invariants(invariants()), runOptions());
     }
 
-    /** See {@link CodeUnderTest#source}. */
+    /** Returns the lines of a source file, or none; see {@link CodeUnderTest#source}. */
     List<String> sourceOf(String file) {
         return source.factory().code().map(code -> code.source(file)).orElse(List.of());
     }

@@ -171,7 +171,10 @@ public record AcknowledgedCommands(Definition scenario,
         }
     }
 
-    /** Returns the invariant, and lets the other properties of a scenario know of it. */
+    /**
+     * Returns the invariant, and registers it with the scenario, because {@link Availability} has to wait for its
+     * queries.
+     */
     public static Invariant in(Definition scenario, ReadBack.Acknowledgements acknowledgements) {
         scenario.readBacks = new AcknowledgedCommands(scenario, acknowledgements);
         return scenario.readBacks;

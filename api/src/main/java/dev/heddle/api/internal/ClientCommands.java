@@ -76,7 +76,7 @@ public final class ClientCommands {
         return commands;
     }
 
-    /** Returns the client for commands that are not sent. */
+    /** Returns the placeholder client for commands that are only written or inspected, and never sent. */
     public Client nobody() {
         return nobody;
     }
@@ -112,7 +112,10 @@ public final class ClientCommands {
         return commands.response(own);
     }
 
-    /** Ends the search before a property misreads the text of an answer, which may be null. */
+    /**
+     * Ends the search if an answer belongs to another version of its class, because a property would misread it.
+     * Accepts null.
+     */
     static void requireFit(String answer) {
         if (answer != null && answer.endsWith(MISFIT)) {
             throw misfit(answer);

@@ -77,7 +77,7 @@ public final class Definition {
     public Timing timing = Timing.SIMULATED;
     public int maxCommands = Preferences.DEFAULT.commands();
     public Duration maxClockSkew = Preferences.DEFAULT.maxClockSkew();
-    /** The time at which executions begin, or null for the default. */
+    /** The time that the wall clocks show when an execution begins. */
     public StartDate date = StartDate.DEFAULT;
 
     public ServerFaults serverFaults = ServerFaults.DEFAULT;
@@ -139,7 +139,7 @@ public final class Definition {
         setNodes(Stream.concat(specs.stream(), Stream.of(server)).toList());
     }
 
-    /** Returns the nodes that are no servers. */
+    /** Returns the nodes that are not servers. */
     public List<NodeSpec<?>> application() {
         return specs.stream().filter(node -> !ProcessSettings.isServer(node)).toList();
     }
@@ -189,7 +189,7 @@ public final class Definition {
         }
     }
 
-    /** Called for each new stand-in. */
+    /** Adds a new stand-in to the scenario whose method is running, if there is one. */
     public static void created(Service<?> standIn) {
         if (STAND_INS.get() != null) {
             STAND_INS.get().add(standIn);

@@ -114,7 +114,7 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : CommandText.quote(text);
     }
 
-    /** A command that matches no sample may be sent to any node. */
+    /** Returns true if a source of such commands names the node, or if the command matches no sample. */
     @Override
     public boolean sends(String text, String node) {
         String path = receiver(text);
@@ -164,7 +164,7 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : text.substring(text.indexOf(' ') + 1);
     }
 
-    /** Answers are written like commands, so that properties can read them. */
+    /** Writes an answer like a command, so that properties can read it back as an object. */
     @Override
     public String response(Object message) {
         try {

@@ -219,7 +219,10 @@ public final class ReadStates implements States {
         return value;
     }
 
-    /** Records a value unless the property has read something else, from which the value may follow. */
+    /**
+     * Returns a value, and records it only if the property has read nothing before. Earlier readings may imply the
+     * value.
+     */
     public <T> T readIfFirst(String name, T value) {
         return read.isEmpty() ? read(name, value) : value;
     }

@@ -5,7 +5,10 @@ import dev.heddle.harness.invariant.Remark;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The classes whose actors a property has looked for in one execution. It may hold only because there were none. */
+/**
+ * The classes whose actors a property has looked for in one execution. If there were no such actors, the property may
+ * have held trivially, and the search says so.
+ */
 final class Subjects {
 
     private final String property;

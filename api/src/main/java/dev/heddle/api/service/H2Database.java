@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * event. The fault {@code slow-service} delays such an event, and the fault {@code service} breaks the connection
  * instead. A crash rolls back the open transactions of its node.
  *
- * <p>A persistence plugin of a process really runs if its settings have this URL. A statement that H2 does not support
- * ends the run with an error.
+ * <p>Heddle usually replaces the persistence plugins of a process, but runs the real plugin if its settings have this
+ * URL. A statement that H2 does not support ends the run with an error.
  */
 public final class H2Database implements Service<Map<String, List<List<Object>>>> {
 
@@ -154,7 +154,9 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
     /**
      * Returns the committed rows that a query selects, for a property. Takes no virtual time.
      *
-     * @return one list of column values for each row
+     * @param query SQL in the syntax of H2; the search ends if it fails
+     * @return one list of column values for
+     *     each row
      */
     public List<List<Object>> rows(String query) {
         if (connection == null) {

@@ -76,7 +76,9 @@ final class PostgresWrites {
         return column.strip().replace("\"", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Applies a rule to the named parts of a statement whose outline matches. A rule returns null to decline. */
+    /**
+     * Applies a rule to the named parts of a statement whose outline matches. A rule returns an empty text to decline.
+     */
     private static String rewrite(String sql, Pattern pattern, Function<UnaryOperator<String>, String> rule) {
         Matcher match = pattern.matcher(outline(sql));
         String result = match.matches()

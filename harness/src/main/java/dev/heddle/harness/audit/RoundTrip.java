@@ -67,7 +67,9 @@ public final class RoundTrip implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Leaves out preemptions, which are steps only in a replay. */
+    /**
+     * Returns a listener that adds a line for each step. It leaves out preemptions, which are steps only in a replay.
+     */
     private static StepListener recording(List<String> steps) {
         return (action, world) -> {
             Event event = At.plain(action.toEvent());

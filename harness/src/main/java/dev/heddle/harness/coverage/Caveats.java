@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The limits of a pass, in words. They follow from the remarks of all executions of a scenario or of some tests. */
+/**
+ * Descriptions of the things that a search without a find has not covered. They follow from the remarks of all
+ * executions of a scenario or of some tests.
+ */
 public record Caveats(Set<Remark> remarks) {
 
     private static final int MAX_NAMED = 3;
@@ -38,7 +41,7 @@ public record Caveats(Set<Remark> remarks) {
                 + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
     }
 
-    /** Returns the data races that were no failures. */
+    /** Returns the data races that were not failures. */
     public List<String> races() {
         return Topic.RACE.textsIn(remarks);
     }

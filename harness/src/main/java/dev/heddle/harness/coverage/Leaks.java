@@ -20,7 +20,10 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
 
     /** The origin under which each execution records its number of commands, even if it has left nothing. */
     private static final String ALL_EXECUTIONS = "";
-    /** Things leak if there are at least this many, and a third more than after half of the commands. */
+    /**
+     * The fewest leftovers of one origin that count as a leak. They must also be a third more than executions with half
+     * as many commands leave.
+     */
     private static final int FEWEST = 4;
 
     /** Returns the leftovers of one execution. */

@@ -10,7 +10,7 @@ public record Response(Endpoint from, Endpoint client, int operation, String tex
     /** The number that stands for no operation. */
     public static final int NO_OPERATION = -1;
 
-    /** Creates an answer that is no error. */
+    /** Creates an answer that is not an error. */
     public Response(Endpoint from, Endpoint client, int operation, String text) {
         this(from, client, operation, text, false);
     }

@@ -24,7 +24,10 @@ public record End() implements LastEvent {
         return "the execution ends";
     }
 
-    /** An execution can end between the final checks of a round and the next round. */
+    /**
+     * Returns true for {@code settle}, because an execution can end between the final checks of a round and the next
+     * round.
+     */
     @Override
     public boolean ends(Event earlier) {
         return earlier instanceof Settle;

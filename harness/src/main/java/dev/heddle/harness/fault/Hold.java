@@ -20,7 +20,10 @@ import java.util.function.UnaryOperator;
  */
 public record Hold(String owner, long millis) implements ExternalAction {
     private static final int NANOS_PER_MILLI = 1_000_000;
-    /** More stalls could add up to a time that a correct program does not allow for. */
+    /**
+     * The maximum number of stalls in a round. More stalls could add up to a time that a correct program does not allow
+     * for.
+     */
     private static final int MAX_PER_ROUND = 3;
 
     public static final Verb VERB = new Verb("hold n1/worker for 5ms", Hold::read);

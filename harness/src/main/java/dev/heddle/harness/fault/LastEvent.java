@@ -4,7 +4,7 @@ import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
-/** An event that can end the schedule. It is always possible, needs no node and is no fault. */
+/** An event that can end the schedule. It is always possible, needs no node and is not a fault. */
 interface LastEvent extends ExternalAction {
     @Override
     default List<String> nodes() {

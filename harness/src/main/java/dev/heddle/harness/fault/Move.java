@@ -51,7 +51,7 @@ public abstract class Move {
         return false;
     }
 
-    /** Returns the number of actions that are possible now. Called at every step. */
+    /** Returns the number of actions that are possible now. It is called at every step, so it must be fast. */
     public abstract int count(World world);
 
     /**

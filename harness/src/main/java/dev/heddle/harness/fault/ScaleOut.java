@@ -44,7 +44,9 @@ public final class ScaleOut {
 
     private ScaleOut() {}
 
-    /** Leaves out the servers, and the application's first node, because a cluster needs its first seed node. */
+    /**
+     * Returns all nodes but the servers and the application's first node, because a cluster needs its first seed node.
+     */
     private static List<Node> reservable(World world) {
         return world.nodes().stream().filter(node -> !node.isServer()).skip(1).toList();
     }

@@ -86,8 +86,9 @@ public final class Campaign {
     }
 
     /**
-     * Returns the kind of a find, of which the campaign keeps one. A long execution has few faults, and many bugs of a
-     * cluster violate its properties in the same way, so the kinds of fault count too.
+     * Returns the kind of a find. The campaign keeps one find of each kind. Different bugs of a cluster often violate a
+     * property in the same way, so the kinds of fault count too if executions have a time limit. Such executions have
+     * only a few faults.
      */
     private String kindOf(Find find) {
         boolean byFaults = options.run().limits().timed() && find.outcome() instanceof Outcome.Violated violated

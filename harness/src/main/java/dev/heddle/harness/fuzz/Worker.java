@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class Worker extends Thread {
     private final Campaign campaign;
     private final CampaignOptions options;
-    /** Uses the workload of the worker's own target, since workers may have separate class loaders. */
+    /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
     private final Watchdog watchdog;
     private final Coverage coverage = new Coverage();

@@ -24,7 +24,7 @@ public sealed interface ClientEvent {
      */
     record Answered(int operation, String client, int node, String text, boolean error) implements ClientEvent {
 
-        /** Creates an answer that is no error. */
+        /** Creates an answer that is not an error. */
         public Answered(int operation, String client, int node, String text) {
             this(operation, client, node, text, false);
         }

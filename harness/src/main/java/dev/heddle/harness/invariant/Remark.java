@@ -3,7 +3,10 @@ package dev.heddle.harness.invariant;
 import java.util.Collection;
 import java.util.List;
 
-/** A fact about an execution that is no violation, but tells what a pass is worth. Searches count remarks. */
+/**
+ * A fact about an execution that is not a violation, but shows how much a passing search has covered. Searches count
+ * remarks.
+ */
 public record Remark(Topic topic, String text) implements Comparable<Remark> {
 
     /** The meaning of a remark's text. */

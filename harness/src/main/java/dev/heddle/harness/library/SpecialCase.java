@@ -47,9 +47,12 @@ public enum SpecialCase {
     STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.mockito.", "net.bytebuddy.", "org.objenesis.",
             "org.aspectj.", "*$MockitoMock$"),
 
-    /** SLF4J keeps nothing of an application either, unless the class path has a backend for it. */
+    /** SLF4J, which keeps nothing of an application in static fields, unless the class path has a backend for it. */
     LOGGING_FACADE("org.slf4j."),
-    /** The exceptions to that, whose state an application can change: Scala's generator can be given a seed. */
+    /**
+     * The exceptions to {@link #STATICS_OF_ALL_PROCESSES}, whose state an application can change: Scala's generator can
+     * be given a seed.
+     */
     STATICS_OF_EACH_PROCESS("scala.util.Random$"),
     /** H2 keeps its databases in static fields. All nodes share these if a scenario has an {@code H2Database}. */
     EMBEDDED_DATABASE("org.h2."),
@@ -69,7 +72,7 @@ public enum SpecialCase {
 
     /** Classes that are made for several threads, so that code can be preempted before each call to them. */
     CONCURRENT("java.util.concurrent.", "scala.concurrent.", "scala.collection.concurrent."),
-    /** The classes among these that only describe a time. */
+    /** The {@link #CONCURRENT} classes that only describe a time. */
     TIME_VALUE("java.util.concurrent.TimeUnit", "scala.concurrent.duration."),
     /** Classes whose objects the actors of one node may share through a message. */
     THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),
@@ -78,7 +81,10 @@ public enum SpecialCase {
             "org.apache.pekko.actor.typed.Behavior;"),
     /** The class whose frames show that an actor handles a message. */
     ACTOR_CELL("akka.actor.ActorCell;", "org.apache.pekko.actor.ActorCell;"),
-    /** Netty uses the JDK's sockets if its native code is missing, so it is told that instead of being refused. */
+    /**
+     * Netty uses the JDK's sockets if its native code is missing, so Heddle reports that code as missing instead of
+     * rejecting the execution.
+     */
     WITHOUT_NATIVE_CODE("*.netty");
 
     private final String[] names;

@@ -17,9 +17,9 @@ public record Note(Kind kind, String text, String about, Site site) {
         LOSS,
         /** A change of a value that a node shows, or that a property reads. The note is about the value's name. */
         CHANGE,
-        /** A deed that is worth telling even if a library does it, such as closing a connection. */
+        /** An action that is worth telling even if a library does it, such as closing a connection. */
         EVENT,
-        /** Any other deed. The note is about the file or actor that it concerns, if there is one. */
+        /** Any other action. The note is about the file or actor that it concerns, if there is one. */
         ACTION,
         /** An access to the variable that the note is about. */
         WRITE,
@@ -35,7 +35,7 @@ public record Note(Kind kind, String text, String about, Site site) {
         LINE,
         /** A read of a duration in the configuration. The text is its nanoseconds, and the note is about its path. */
         SETTING,
-        /** The same for a duration that has its default value. */
+        /** Like {@link #SETTING}, for a duration that has its default value. */
         DEFAULT_SETTING,
         /** The loss of the request or answer that the step was to deliver between a node and a service. */
         FAILED_CALL,

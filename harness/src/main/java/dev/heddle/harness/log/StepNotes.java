@@ -11,8 +11,9 @@ public final class StepNotes {
     public static final int PROLONGATION = 10;
 
     /**
-     * The number of executions in this JVM that want notes. Each needs to see only its own changes. The field is public
-     * because each branch of the application reads it, and a call would be slow until it is optimized.
+     * The number of executions in this JVM that want notes. It is not volatile, because an execution needs to see only
+     * its own increment. The field is public because each branch of the application reads it, and a call would be slow
+     * until it is optimized.
      */
     public static int takers;
 

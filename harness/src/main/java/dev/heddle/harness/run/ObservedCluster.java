@@ -54,7 +54,7 @@ final class ObservedCluster implements Cluster {
         return record(events, !events.isEmpty());
     }
 
-    /** The absence of a failure also counts as data. */
+    /** Returns the failure of the step. Its absence also counts as data. */
     @Override
     public Failure failure() {
         return record(cluster.failure(), true);

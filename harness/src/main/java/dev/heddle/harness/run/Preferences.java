@@ -21,7 +21,7 @@ import java.util.Map;
 public record Preferences(
         Timing timing, int commands, Map<String, Double> weights, Duration maxClockSkew, double settleShare,
         Limits limits, Duration reaction) {
-    /** Low because a fair end can take several times as long as the rest of the execution. */
+    /** The default share is low, because a fair end can take several times as long as the rest of the execution. */
     private static final double DEFAULT_SETTLE_SHARE = 0.1;
 
     /** The defaults: all weights are drawn, and clocks are off by at most half a second. */

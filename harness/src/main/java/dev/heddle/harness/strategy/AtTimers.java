@@ -24,9 +24,9 @@ public final class AtTimers implements Strategy {
 
     /** The share of executions that aim at timers. */
     private static final double SHARE = 0.25;
-    /** Each of them draws the share of its interventions that are held back from this range. */
+    /** Each such execution draws the share of its interventions that are held back from this range. */
     private static final LogUniform HELD = new LogUniform(0.1, 0.8);
-    /** Interventions meet shorter timers by chance. */
+    /** The shortest delay of a timer that is aimed at. Interventions hit shorter timers often enough by chance. */
     private static final long SHORTEST_DELAY_NANOS = 100_000_000;
     /** The distance from the timer. Most interventions come before it, because a command has to travel. */
     private static final LogUniform DISTANCE_NANOS = new LogUniform(2e4, 2e7);

@@ -107,7 +107,10 @@ public final class FewFaults {
         plan.removeIf(entry -> entry.nanos() >= limits.nanos());
     }
 
-    /** Surrounds each fault with commands. A system with rounds is too costly to wait for that to happen by chance. */
+    /**
+     * Surrounds each fault with commands. A system with rounds gets too few executions for commands and faults to
+     * coincide by chance.
+     */
     private void addCommands() {
         Move commands = new CommandMove(settings.workload(), settings.clients()).allow(Integer.MAX_VALUE);
         List<Entry> entries = new ArrayList<>(plan);

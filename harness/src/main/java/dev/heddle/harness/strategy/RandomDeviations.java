@@ -61,10 +61,16 @@ public final class RandomDeviations implements Deviations.Chooser {
     /** The factor for a step of the library that the application has caused, such as a write to a journal. */
     private static final double EFFECT_FACTOR = 0.6;
 
-    /** The factor by which a stall makes the next of its actor rarer, and a preemption the next at its place. */
+    /**
+     * The factor by which each stall lowers the probability of another stall of its actor. It also applies to the
+     * preemptions at one place.
+     */
     private static final double DECAY = 0.7;
 
-    /** The number of sends after which a test's thread no longer yields. Its slow actors together have as many. */
+    /**
+     * The number of sends after which a test's thread no longer yields. The test's slow actors share a second limit of
+     * this size.
+     */
     private static final int MAX_YIELDS = 500;
 
     /** The sum of waits above which further waits become rare. */

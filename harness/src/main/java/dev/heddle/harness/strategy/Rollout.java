@@ -25,8 +25,8 @@ public final class Rollout implements Strategy {
     /** The time for which the old version serves before the first node is replaced. */
     private static final LogUniform FIRST_MILLIS = new LogUniform(2_000, 30_000);
     /**
-     * The time for which all nodes serve before each further one. With less, every cluster with a singleton would meet
-     * a known defect of Akka (docs/finds.md), which the fault {@code shutdown} finds.
+     * The time for which all nodes serve before the next node is replaced. With a shorter time, every cluster with a
+     * singleton would meet a known defect of Akka (docs/finds.md), which the fault {@code shutdown} finds.
      */
     private static final LogUniform GAP_MILLIS = new LogUniform(20_000, 30_000);
     private static final long UNPLANNED = Long.MAX_VALUE;

@@ -72,7 +72,10 @@ public final class ScheduleReplay implements Strategy {
         return action;
     }
 
-    /** A lenient replay postpones the next round if the fair end has taken longer than the schedule expects. */
+    /**
+     * Returns the next event. A lenient replay postpones the next round if the fair end has taken longer than the
+     * schedule expects.
+     */
     private Event nextEvent(World world) {
         Event event = events.get(next);
         return next >= exact && world.fairEnd().passed() && world.model().isLate(event)

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Runs several rounds of commands and faults in one execution in simulated time, so that a costly start is used well.
  *
  * <p>Each round has its own strategy, which ends with a fair end. The next round begins when the properties hold,
- * but not before a time to recover has passed, because they may not notice that the system still recovers.
+ * but not before a time to recover has passed, because the properties can hold while the system is still recovering.
  */
 public final class WithRounds implements Strategy {
     /** The time for the last probes and queries of a fair end to arrive. */
@@ -48,7 +48,10 @@ public final class WithRounds implements Strategy {
         current = newStrategy();
     }
 
-    /** Only the last round severs links, because no later round could check liveness. */
+    /**
+     * Creates the strategy of the current round. Only the last round severs links, because no later round could check
+     * liveness.
+     */
     private Strategy newStrategy() {
         return strategies.apply(round, settings.withFaults(
                 settings.faults().stream().filter(kind -> isLast() || kind != Sever.KIND).collect(Collectors.toSet())));

@@ -44,7 +44,8 @@ public final class TestProgram {
 
     /**
      * Returns the factor by which the limits of a test are longer in an execution. Only the fixed order, whose seed is
-     * 0, has the plain limits. So a test that nearly reaches them there does not appear to be flaky.
+     * 0, has the plain limits. Otherwise a test that nearly reaches a limit in the fixed order would exceed it in other
+     * orders, and appear to be flaky.
      */
     public static int patience(long seed) {
         return seed == 0 ? 1 : 3;

@@ -134,7 +134,7 @@ public final class Census {
         return leftovers;
     }
 
-    /** An execution can end while a node still has work, which may release anything there. */
+    /** Returns true if a timeout may end an item, or if its node still has work, which may release the item. */
     private boolean mayEnd(Entry entry) {
         return entry.item.expires() || world.ready().stream().anyMatch(work -> work.receiver().node() == entry.node);
     }

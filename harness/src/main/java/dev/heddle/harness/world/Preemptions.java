@@ -35,7 +35,10 @@ public final class Preemptions {
 
     /** The operations at one place in one step after which preemptions there become rarer, as in a loop. */
     private static final int FEW_OPERATIONS = 4;
-    /** The further preemptions of an execution that are aimed at conflicts, and their probability at a new place. */
+    /**
+     * The maximum number of additional preemptions in an execution that are aimed at conflicts, and the range of their
+     * probability at a new place.
+     */
     private static final int MAX_AIMED = 24;
     private static final LogUniform AIMED_CHANCE = new LogUniform(0.05, 0.8);
 
@@ -43,7 +46,10 @@ public final class Preemptions {
     /** The number of aimed preemptions at each place. Each halves the probability of the next one there. */
     private final Map<String, Integer> aimedAt = new HashMap<>();
     private final Set<Planned> planned = new LinkedHashSet<>();
-    /** The planned preemptions by their places. An order of a test class has hundreds, and each operation asks. */
+    /**
+     * The planned preemptions by their places. Each operation looks its place up, and an order of a test class has
+     * hundreds of preemptions.
+     */
     private final Map<String, List<Planned>> plannedAt = new HashMap<>();
     /** The number of operations in the current step, by owner and place. */
     private final Map<Place, Integer> reached = new HashMap<>();

@@ -75,7 +75,7 @@ public final class EngineExperiment implements Experiment {
         return fairEnds.result(run(header, any -> skipping));
     }
 
-    /** In simulated time no message can replace another one, so all matchings are equivalent. */
+    /** Returns all selective matchings in simulated time, because no message can replace another one there. */
     @Override
     public List<Matching> equivalentMatchings() {
         return options.timing().simulated() ? Matching.SELECTIVE : replay.equivalentMatchings();

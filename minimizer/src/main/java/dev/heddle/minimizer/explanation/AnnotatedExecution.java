@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 final class AnnotatedExecution implements StepListener {
     /** Later steps are not recorded, because their notes would not fit into memory. */
     static final int MAX_STEPS = 300_000;
-    /** The thing that has changed if a node runs again. */
+    /** The subject of the note that says that a node runs again as a new process. */
     static final String PROCESS = "the process";
 
     private static final int ROUTINE = 4;

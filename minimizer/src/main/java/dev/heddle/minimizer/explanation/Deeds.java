@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Chooses the things that steps do which a reader cares about, and puts each into a clause. */
+/** The deeds of each step: the actions that matter to a reader, such as sends and writes, each as a clause. */
 final class Deeds {
-    /** A shorter wait is not worth a word. Libraries poll at this rate. */
+    /** The shortest wait that a story mentions. Libraries poll at shorter intervals. */
     static final long MOMENT_NANOS = 15_000_000;
 
     private static final int MOMENT_STEPS = 1_000;
@@ -44,7 +44,7 @@ final class Deeds {
     private final Violation violation;
     private final int end;
     private final Outline outline;
-    /** The number of steps that use each variable, and the actors, tasks and threads that use it and write it. */
+    /** The steps that use each variable, the actors, tasks and threads of these steps, and the changed variables. */
     private final Map<String, Set<Integer>> uses = new HashMap<>();
     private final Map<String, Set<Object>> users = new HashMap<>();
     private final Set<String> written = new HashSet<>();

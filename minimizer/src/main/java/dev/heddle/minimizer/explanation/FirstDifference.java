@@ -52,7 +52,7 @@ public record FirstDifference(
         return null;
     }
 
-    /** Leaves out the starts, because two programs that start differently say nothing about the bug. */
+    /** Returns the steps to compare. Leaves out the starts, whose differences say nothing about the bug. */
     private static List<Integer> compared(Sentences sentences) {
         return IntStream.range(0, sentences.execution().size())
                 .filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed().toList();

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class Narrator {
     private static final int MAX_SETTINGS = 4;
     private static final int MAX_STACKS = 3;
-    /** A longer setting would make its test slow. */
+    /** The longest setting that is tested. Prolonging a longer one would make the replay slow. */
     private static final long MAX_SETTING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Replays replays;

@@ -239,7 +239,7 @@ final class Relevance {
         return chosen;
     }
 
-    /** A library's message counts in full if it has led to something, because it then explains that step. */
+    /** Returns a step's weight. A library's message counts in full, because it explains the step that it causes. */
     private double weight(int step) {
         double weight = sentences.of(step).weight();
         return execution.event(step) instanceof Deliver && sentences.of(step).place().isEmpty()

@@ -14,7 +14,7 @@ import java.util.function.Function;
 public final class Passes {
     /** Executions with fewer events need no postponing. */
     private static final int LONG = 60;
-    /** Executions with more steps take seconds, which rounder times and names are not worth. */
+    /** The number of steps above which times and names are not tidied, because each replay takes seconds. */
     private static final int COSTLY = 50_000;
     private static final double REASSIGNMENTS = 0.65;
 

@@ -78,7 +78,7 @@ public final class Interpreter {
         }
     }
 
-    /** The word {@code run} is both a command and an event. As an event, it always names a task. */
+    /** Returns true for an event. The word {@code run} is also a command, but only the event has arguments. */
     private static boolean isEvent(String word, String arguments) {
         return EventParser.verbs().contains(word) && !arguments.isEmpty();
     }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** Runs this program in child JVMs with the same binary, flags and class path. */
 public class FreshJvm {
-    /** The lines about a child's progress, which are no part of its result. */
+    /** The lines about a child's progress, which are not part of its result. */
     private static final Pattern PROGRESS = Pattern.compile("(?m)^" + Launch.PROGRESS + ".*\\R");
     /** The time limit of a child JVM. */
     private static final long LIMIT_MINUTES = 30;

@@ -206,7 +206,10 @@ final class ClassSearch {
         }
     }
 
-    /** Looks for another failing order of a known test. Its saved order also passes if the code has only moved. */
+    /**
+     * Looks for another failing order of a known test. A pass in its saved order is not enough, because that order no
+     * longer fits once the lines of the code have moved.
+     */
     private void confirmFix(String test, TestSelection tests) {
         Set<String> variables = Set.of();
         for (int i = 0; i < OrderPlan.EXECUTIONS && tally(test).failing == null && !stopped.getAsBoolean(); i++) {
@@ -282,7 +285,10 @@ final class ClassSearch {
         return !selection.tests().isEmpty();
     }
 
-    /** Tells a livelock in some orders, which makes a test flaky, from a test that is too slow in all of them. */
+    /**
+     * Looks for an order in which a test that has exceeded a limit passes quickly. Such a test is flaky because of a
+     * livelock, and is not just slow.
+     */
     private void lookForQuickPass(String test) {
         TestTally tally = tally(test);
         int orders = tally.rejection != null || test.equals(TestProgress.FIXTURE)

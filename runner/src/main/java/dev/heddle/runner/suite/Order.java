@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * All that is needed to repeat one execution of some tests.
+ * The data that are needed to repeat one execution of some tests.
  *
  * @param beginsAt the date at which the clock begins, or null for the default
  * @param seed the seed of the tests' own random numbers

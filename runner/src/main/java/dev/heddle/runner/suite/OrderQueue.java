@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * that may still turn out to be flaky, and a class whose orders repeat each other gets less.
  */
 final class OrderQueue {
-    /** The remaining time of a class below which it does not pay that another worker loads the class. */
+    /** The least remaining time for which a class gets another worker, which first has to load the class. */
     private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_MILLIS = 100;

@@ -38,7 +38,7 @@ final class PlainResults {
 
     /**
      * Runs each test that fails in all orders on the plain runtime, and adds that result to its verdict. A test that
-     * exceeds a limit only in Heddle is no livelock, and is rejected.
+     * exceeds a limit only in Heddle is not a livelock, and is rejected.
      */
     List<TestVerdict> compared(ClassVerdicts.Result run) {
         Duration limit = Collections.max(List.of(
@@ -84,7 +84,10 @@ final class PlainResults {
                 .toList();
     }
 
-    /** The details still name the limit, but no longer call the test a livelock. */
+    /**
+     * Turns the verdict of a test that exceeds a limit into a rejection. The details still name the limit, but no
+     * longer call the test a livelock.
+     */
     private static TestVerdict rejected(TestVerdict overLimit) {
         return overLimit.with(Kind.REJECTED, "exceeds a limit of Heddle, but passes on the plain runtime",
                 overLimit.details().stream().map(line -> line.replace(TestFailure.LIVELOCK + ": ", "")).toList());

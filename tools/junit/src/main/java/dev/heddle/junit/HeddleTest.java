@@ -36,7 +36,7 @@ public @interface HeddleTest {
     /** The seed: the same seed gives the same executions and the same result. */
     long seed() default 1;
 
-    /** The maximum number of executions; 0 for 1,000, or for no limit if a time is given. */
+    /** The maximum number of executions; 0 means 1,000 without a time limit, and no maximum with one. */
     long executions() default 0;
 
     /** The time limit, such as {@code 30s} or {@code 5m}; empty for no limit. */
@@ -51,7 +51,7 @@ public @interface HeddleTest {
     /** The network: {@code fifo} or {@code udp}. */
     String network() default "fifo";
 
-    /** {@code asynchronous} or {@code simulated}; empty for the scenario's preference. */
+    /** The timing: {@code asynchronous} or {@code simulated}; empty for the scenario's preference. */
     String timing() default "";
 
     /** The latencies in simulated time, such as {@code wan} or {@code 1ms..50ms}; empty for the default. */

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Access to the values of Scala by reflection, because Scala is the application's, if it is there at all. */
+/** Reflective access to the values of Scala. The application brings its own version of Scala, or none. */
 public final class Scala {
 
     private static final String FUTURE = "scala.concurrent.Future";
@@ -58,7 +58,7 @@ public final class Scala {
         return elements;
     }
 
-    /** Returns another class of the Scala that a class belongs to. */
+    /** Loads a class of Scala's library with the loader of {@code type}. */
     public static Class<?> beside(Class<?> type, String name) {
         try {
             return Class.forName(name, false, type.getClassLoader());
