@@ -117,7 +117,7 @@ public final class Definition {
             } else if (!seen.add(node.name())) {
                 throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; give each its own name");
             } else if (node instanceof ChildActor) {
-                throw new IllegalArgumentException("'" + node.name() + "' is a child, and so no node; pass child(…) to"
+                throw new IllegalArgumentException("'" + node.name() + "' is a child actor, not a node; pass child(…) to"
                         + " clientsSend, and its parent to Scenario.of");
             } else if (node.getClass() != nodes.get(0).getClass()) {
                 throw new IllegalArgumentException("the node '" + node.name() + "' does not fit; the nodes must be"
@@ -133,8 +133,8 @@ public final class Definition {
             throw new IllegalArgumentException("the server '" + server + "' needs nodes that are processes; create the"
                     + " scenario with Scenario.processes(…)");
         } else if (!ProcessSettings.isServer(server)) {
-            throw new IllegalArgumentException("'" + server + "' is no server; create it with Scenario.server(…), or"
-                    + " pass it to Scenario.processes(…)");
+            throw new IllegalArgumentException("'" + server + "' is not a server; create it with Scenario.server(…),"
+                    + " or pass it to Scenario.processes(…)");
         }
         setNodes(Stream.concat(specs.stream(), Stream.of(server)).toList());
     }

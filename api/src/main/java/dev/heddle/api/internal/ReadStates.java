@@ -265,7 +265,7 @@ public final class ReadStates implements States {
             return actor;
         }
         throw new IllegalArgumentException(
-                "the state of '" + node.name() + "' is no actor; read it with of(…) or all(…)");
+                "the state of '" + node.name() + "' is not an actor; read it with of(…) or all(…)");
     }
 
     private NodeView view(NodeSpec<?> node) {

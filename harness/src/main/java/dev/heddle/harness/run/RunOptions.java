@@ -18,7 +18,7 @@ public record RunOptions(
 
     public RunOptions {
         if (checkEvery < 1) {
-            throw new IllegalArgumentException("checkEvery must be positive");
+            throw new IllegalArgumentException("checkEvery must be positive, was " + checkEvery);
         }
     }
 

@@ -277,7 +277,7 @@ class ReplayCommandTest {
         for (String command : List.of("replay", "minimize", "report", "audit", "debug")) {
             CliRun run = CliRun.toy(command, violating.toString(), "--classpath", "target/classes");
             assertEquals(ExitCode.USAGE, run.exit(), run.toString());
-            assertTrue(run.err().endsWith("the target 'toy' is bundled, so that --classpath has no effect: remove it,"
+            assertTrue(run.err().endsWith("the target 'toy' is bundled, so --classpath has no effect: remove it,"
                     + " or name a scenario class of your own\n"), run.err());
         }
     }

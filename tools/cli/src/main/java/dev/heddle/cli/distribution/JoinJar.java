@@ -25,7 +25,7 @@ final class JoinJar {
         Path jar = Launch.classPath().get(0).resolveSibling(NAME);
         if (!Files.exists(jar)) {
             throw new UsageException("--join needs " + NAME + " beside " + jar.resolveSibling("heddle.jar")
-                    + "; 'mvn package -pl join -am' builds both");
+                    + "; 'mvn package -pl tools/join -am' builds both");
         }
         try {
             // The application cannot see this loader, so it may have its own version of Hazelcast.

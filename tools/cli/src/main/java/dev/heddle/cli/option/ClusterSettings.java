@@ -56,7 +56,7 @@ final class ClusterSettings {
                     + " pekko.cluster); give the application.conf that your nodes start with");
         }
         if (settings.contains("split-brain-resolver.") && !settings.contains("downing-provider-class=")) {
-            throw new UsageException("--config " + file + ": the split-brain resolver is off, so that its settings have"
+            throw new UsageException("--config " + file + ": the split-brain resolver is off, so its settings have"
                     + " no effect; set cluster.downing-provider-class, as the documentation of the resolver says");
         }
         return ofPekko ? inPekko(settings) : inAkka(settings);

@@ -129,7 +129,7 @@ public final class TargetOptions {
             throw new UsageException("--bug none cannot be combined with another --bug");
         }
         given.stream().filter(id -> id.contains(",")).findFirst().ifPresent(list -> {
-            throw new UsageException("--bug " + list + ": one bug each, as in --bug "
+            throw new UsageException("--bug " + list + ": repeat the option for each bug, as in --bug "
                     + String.join(" --bug ", list.split(",+")));
         });
         return given.stream().filter(id -> !id.equals(NO_BUG)).distinct().toList();

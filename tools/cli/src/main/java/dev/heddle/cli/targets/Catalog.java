@@ -77,7 +77,7 @@ public final class Catalog {
         }
         if (bundled.containsKey(name)) {
             if (!classPath.isEmpty()) {
-                throw new UsageException("the target '" + name + "' is bundled, so that --classpath has no effect:"
+                throw new UsageException("the target '" + name + "' is bundled, so --classpath has no effect:"
                         + " remove it, or name a scenario class of your own");
             }
             TargetFactory factory = bundled.get(name).get();
