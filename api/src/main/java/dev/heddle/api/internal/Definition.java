@@ -117,8 +117,9 @@ public final class Definition {
             } else if (!seen.add(node.name())) {
                 throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; give each its own name");
             } else if (node instanceof ChildActor) {
-                throw new IllegalArgumentException("'" + node.name() + "' is a child actor, not a node; pass child(…) to"
-                        + " clientsSend, and its parent to Scenario.of");
+                throw new IllegalArgumentException(
+                        "'" + node.name() + "' is a child actor, not a node; pass child(…) to"
+                                + " clientsSend, and its parent to Scenario.of");
             } else if (node.getClass() != nodes.get(0).getClass()) {
                 throw new IllegalArgumentException("the node '" + node.name() + "' does not fit; the nodes must be"
                         + " either all from node(…) or all from process(…)");

@@ -129,7 +129,8 @@ public final class Coverage {
     }
 
     public Growth growth() {
-        long[] combinations = LongStream.concat(Arrays.stream(messages.firsts()), Arrays.stream(timers.firsts())).toArray();
+        long[] combinations =
+                LongStream.concat(Arrays.stream(messages.firsts()), Arrays.stream(timers.firsts())).toArray();
         return new Growth(messages.firstsOfKinds(), combinations, transitions.firstsOfKinds());
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.harness.delivery;
 
-import java.util.function.LongSupplier;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -11,6 +10,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Records the failures of a step: exceptions, changed messages and uncontrolled behavior. */

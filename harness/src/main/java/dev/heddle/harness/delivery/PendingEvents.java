@@ -35,7 +35,7 @@ public final class PendingEvents {
         this.context = context;
         time = timing.simulated()
                 ? new SimulatedTime(
-                new LatencyDraws(timing.latency(), nodes, context), context, network, ready, timers)
+                        new LatencyDraws(timing.latency(), nodes, context), context, network, ready, timers)
                 : new AsynchronousTime(network, ready, timers);
     }
 

@@ -1,8 +1,8 @@
 package dev.heddle.harness.fuzz;
 
-import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,17 +1,17 @@
 package dev.heddle.harness.fuzz;
 
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.Map;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.coverage.Leaks;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Writes the counts of executions as text, for other processes. Each line has a name and values, with tabs between. */
 public final class TallyFormat {

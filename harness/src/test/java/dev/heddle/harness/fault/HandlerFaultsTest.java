@@ -1,11 +1,10 @@
 package dev.heddle.harness.fault;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import dev.heddle.harness.schedule.Timing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.disk.NodeDisk;
@@ -13,6 +12,7 @@ import dev.heddle.harness.disk.TornRecord;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;

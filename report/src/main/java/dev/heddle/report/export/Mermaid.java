@@ -1,10 +1,10 @@
 package dev.heddle.report.export;
 
-import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.DiagramStep;

@@ -1,9 +1,9 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.internal.ScenarioMethods;
+import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.runner.UsageException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;

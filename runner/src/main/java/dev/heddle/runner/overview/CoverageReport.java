@@ -1,10 +1,10 @@
 package dev.heddle.runner.overview;
 
-import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.coverage.Gaps;
 import dev.heddle.harness.coverage.Growth;
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Verb;

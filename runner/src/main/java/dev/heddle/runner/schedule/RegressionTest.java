@@ -1,6 +1,7 @@
 package dev.heddle.runner.schedule;
 
 import static dev.heddle.harness.schedule.ApplicationCode.simpleName;
+
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.RunDirectory;

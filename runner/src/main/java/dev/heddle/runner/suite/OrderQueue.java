@@ -100,7 +100,8 @@ final class OrderQueue {
             }
         }
         Entry best = entries.stream().filter(this::canRun).min(plan.isTimed()
-                ? Comparator.comparing((Entry entry) -> entry.nextOrder > 0).thenComparingDouble(OrderQueue::timePerOpenTest)
+                ? Comparator.comparing((Entry entry) -> entry.nextOrder > 0)
+                        .thenComparingDouble(OrderQueue::timePerOpenTest)
                 : Comparator.comparingInt(entry -> entry.workers)).orElse(null);
         if (best == null) {
             return null;

@@ -1,12 +1,12 @@
 package dev.heddle.cli.distribution;
 
-import java.nio.charset.StandardCharsets;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,7 +79,8 @@ final class CommandSettings {
             } else {
                 try (Stream<Path> all = Files.walk(path)) {
                     for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                        sum.update(path.relativize(file).toString().replace('\\', '/').getBytes(StandardCharsets.UTF_8));
+                        sum.update(
+                                path.relativize(file).toString().replace('\\', '/').getBytes(StandardCharsets.UTF_8));
                         sum.update(Files.readAllBytes(file));
                     }
                 }
