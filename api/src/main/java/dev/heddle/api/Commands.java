@@ -1,5 +1,6 @@
 package dev.heddle.api;
 
+import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.schedule.StableText;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public interface Commands {
      * schedules.
      */
     default String response(Object message) {
-        return StableText.of(message);
+        return StableText.of(ObjectText.exact(message));
     }
 
     /**

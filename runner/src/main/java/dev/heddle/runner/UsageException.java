@@ -1,15 +1,17 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.secret.Secrets;
+
 /** Invalid input. The message is one line: what is wrong, the value, and the fix. */
 public final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public UsageException(String message) {
-        super(message);
+        super(Secrets.mask(message));
     }
 
     public UsageException(String message, Throwable cause) {
-        super(message, cause);
+        super(Secrets.mask(message), cause);
     }
 
     /** Returns the value of an option that must be at least 1. */

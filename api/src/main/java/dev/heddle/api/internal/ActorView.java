@@ -5,6 +5,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.secret.Secrets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -78,7 +79,7 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
             return "is " + text.apply(actor.state);
         }
         StringJoiner fields = new StringJoiner(", ", "has ", "").setEmptyValue("is running");
-        view.fields((name, value) -> fields.add(name + "=" + Excerpt.ofValue(text.apply(value))));
+        view.fields((name, value) -> fields.add(name + "=" + Excerpt.ofValue(Secrets.mask(name, text.apply(value)))));
         return fields.toString();
     }
 }

@@ -170,7 +170,7 @@ final class DrawnCommands implements Commands {
         try {
             return texts.write(message);
         } catch (RuntimeException notReadable) {
-            return ObjectText.of(message);
+            return ObjectText.exact(message);
         }
     }
 

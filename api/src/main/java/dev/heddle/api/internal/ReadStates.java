@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.secret.Secrets;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -333,6 +334,7 @@ public final class ReadStates implements States {
                 texts.put(name, cluster.text(value));
             }
         });
+        texts.replaceAll(Secrets::mask);
         return texts;
     }
 
@@ -340,7 +342,7 @@ public final class ReadStates implements States {
         if (read.getValue() instanceof NodeView view) {
             return read.getKey() + " " + ActorView.describe(view, cluster::text);
         } else if (!read.getKey().equals(CLIENTS)) {
-            return read.getKey() + " is " + cluster.text(read.getValue());
+            return read.getKey() + " is " + Secrets.mask(read.getKey(), cluster.text(read.getValue()));
         }
         List<?> answers = (List<?>) read.getValue();
         int unshown = Math.max(0, answers.size() - MAX_SHOWN);

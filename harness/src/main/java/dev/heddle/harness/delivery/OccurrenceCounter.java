@@ -1,5 +1,6 @@
 package dev.heddle.harness.delivery;
 
+import dev.heddle.harness.secret.Secrets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -31,11 +32,11 @@ final class OccurrenceCounter {
             counts = new HashMap<>();
         }
         for (Pending p : unnumbered) {
-            p.occurrence = counts.merge(p.text(), 1, Integer::sum);
+            p.occurrence = counts.merge(Secrets.mask(p.text()), 1, Integer::sum);
         }
     }
 
-    /** Returns the number of occurrences of a text so far. */
+    /** Returns the number of occurrences of a masked text so far. */
     int count(String text) {
         if (last != null) {
             number(last);

@@ -3,6 +3,7 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.world.Port;
 
 /**
@@ -101,6 +102,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
                             + Integer.toHexString(described.hashCode()) + "}";
         }
         return text;
+    }
+
+    /** Returns true if an event with this text, whose secrets are masked, can stand for these contents. */
+    public final boolean hasText(String masked) {
+        return Secrets.matches(masked, text());
     }
 
     private String described() {

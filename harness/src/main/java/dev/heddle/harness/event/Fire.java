@@ -5,12 +5,17 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Form.Owned;
 import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Firing of an actor's timer. */
 public record Fire(String owner, String timer, int occurrence) implements Handover {
     public static final Verb VERB = new Verb("fire n1 TIMER #1", Fire::read);
+
+    public Fire {
+        timer = Secrets.mask(timer);
+    }
 
     static Fire read(Form form, String rest) {
         Owned owned = form.owned(rest, " #");

@@ -4,6 +4,7 @@ import dev.heddle.harness.schedule.Escapes;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form.Owned;
 import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -16,6 +17,10 @@ public record Run(String owner, String task, int occurrence) implements Handover
         Owned owned = form.owned(rest, "#");
         return new Run(owned.owner(), owned.name(), owned.occurrence());
     });
+
+    public Run {
+        task = Secrets.mask(task);
+    }
 
     @Override
     public String line() {

@@ -2,6 +2,7 @@ package dev.heddle.harness.failure;
 
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.UnreadableException;
+import dev.heddle.harness.secret.Secrets;
 
 /**
  * An exception in code that the user wrote for the harness, such as a workload, a view, a message text or an invariant.
@@ -13,7 +14,7 @@ public final class HookError extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
 
     private HookError(String message, Throwable cause) {
-        super(message);
+        super(Secrets.mask(message));
         initCause(cause);
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.harness.failure;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.UnreadableException;
+import dev.heddle.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
     private static final int MAX_LINES = 200;
 
     public UncontrolledBehavior {
+        what = Secrets.mask(what);
+        remedy = Secrets.mask(remedy);
         culprit = UnreadableException.unlessReadable(culprit);
     }
 
@@ -66,7 +69,7 @@ public record UncontrolledBehavior(String what, String remedy, Throwable culprit
     public List<String> stack() {
         List<String> lines = new ArrayList<>();
         for (Throwable t = culprit; t != null && lines.size() < MAX_LINES; t = t.getCause()) {
-            lines.add((t == culprit ? "" : "caused by ") + t);
+            lines.add((t == culprit ? "" : "caused by ") + Secrets.mask(t.toString()));
             Stream.of(t.getStackTrace()).forEach(frame -> lines.add("  at " + frame));
         }
         return lines;

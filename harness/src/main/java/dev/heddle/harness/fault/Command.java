@@ -16,6 +16,11 @@ public record Command(String client, String node, String text) implements Extern
                 (client, node) -> new Command(client, node, Escapes.unescape(rest.substring(start))));
     });
 
+    /** Returns this command with the scenario's secrets masked. */
+    public Command masked(World world) {
+        return new Command(client, node, world.operator().secrets().mask(text));
+    }
+
     @Override
     public String line() {
         return "command " + client + " -> " + node + " " + Escapes.escape(text);

@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.secret.Secrets;
 import java.util.Collection;
 import java.util.List;
 
@@ -32,6 +33,10 @@ public record Remark(Topic topic, String text) implements Comparable<Remark> {
         public List<String> textsIn(Collection<Remark> remarks) {
             return remarks.stream().filter(remark -> remark.topic == this).map(Remark::text).sorted().toList();
         }
+    }
+
+    public Remark {
+        text = Secrets.mask(text);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +21,8 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
         Objects.requireNonNull(invariant, "invariant");
         nodes = List.copyOf(new LinkedHashSet<>(nodes));
         kind = StableText.of(kind);
-        detail = StableText.of(detail);
+        detail = Secrets.mask(StableText.of(detail));
+        advice = Secrets.mask(advice);
     }
 
     /** Creates a violation without advice. */

@@ -1,6 +1,7 @@
 package dev.heddle.harness.log;
 
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -70,7 +71,7 @@ public final class ApplicationLog {
     /** @param actor the source of the line, whose text is its name, or null for the system */
     public void addFrom(Object actor, String level, String text) {
         if (recording && lines.size() < MAX_LINES) {
-            String stable = StableText.of(text);
+            String stable = Secrets.mask(StableText.of(text));
             notes.add(level.equals(LogLine.DISK) ? Note.Kind.LOSS : Note.Kind.LOG, stable, level);
             lines.add(new LogLine(actor == null ? "system" : actor.toString(), level, stable.length() <= MAX_TEXT
                     ? stable
@@ -90,7 +91,7 @@ public final class ApplicationLog {
 
     /** Returns the last lines that were {@linkplain #remember remembered} in this execution, without stack frames. */
     public List<String> recent() {
-        return recent.toString().lines().map(String::strip)
+        return recent.toString().lines().map(String::strip).map(Secrets::mask)
                 .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
     }
 

@@ -1,5 +1,7 @@
 package dev.heddle.harness.log;
 
+import dev.heddle.harness.secret.Secrets;
+
 /**
  * A fact about a step that only its story needs. Taking notes is slow, so searches and traces do without them.
  *
@@ -10,6 +12,10 @@ package dev.heddle.harness.log;
 public record Note(Kind kind, String text, String about, Site site) {
     /** The value that has changed if a group gives a node other partitions. */
     public static final String ASSIGNMENT = "the assignment";
+
+    public Note {
+        text = Secrets.mask(text);
+    }
 
     /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
     public enum Kind {

@@ -89,7 +89,7 @@ public final class BlockedReason {
     private static Message waiting(Channel channel, Envelope envelope) {
         for (int i = 0; i < channel.size(); i++) {
             Message message = channel.get(i);
-            if (message.text().equals(envelope.text()) && message.occurrence() == envelope.occurrence()) {
+            if (message.hasText(envelope.text()) && message.occurrence() == envelope.occurrence()) {
                 return message;
             }
         }

@@ -79,7 +79,7 @@ public enum Match {
         Message earliest = null;
         for (int i = 0; i < channel.choices(); i++) {
             Message m = channel.get(i);
-            if (m.text().equals(envelope.text())) {
+            if (m.hasText(envelope.text())) {
                 if (m.occurrence() == envelope.occurrence()) {
                     return m;
                 }
@@ -99,7 +99,7 @@ public enum Match {
     private <P extends Pending> P pick(List<P> candidates, String text, int occurrence) {
         P first = null;
         for (P p : candidates) {
-            if (p.text().equals(text)) {
+            if (p.hasText(text)) {
                 if (p.occurrence() == occurrence) {
                     return p;
                 }

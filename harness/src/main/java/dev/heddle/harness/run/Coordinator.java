@@ -17,6 +17,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FairEndStrategy;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.strategy.WorkloadSample;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
@@ -57,6 +58,7 @@ public final class Coordinator implements AutoCloseable {
         this.options = options;
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
                 target.preferences().maxClockSkew(), target.serverFaults()));
+        world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         monitors = new Monitors(invariants, world);
         open();
     }

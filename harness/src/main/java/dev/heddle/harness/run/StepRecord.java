@@ -5,6 +5,7 @@ import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 
 /**
@@ -45,10 +46,18 @@ public record StepRecord(
     }
 
     /** An answer to a client, which arrives at once. */
-    public record Answer(String from, String client, String text) {}
+    public record Answer(String from, String client, String text) {
+        public Answer {
+            text = Secrets.mask(text);
+        }
+    }
 
     /** An exception thrown by an actor's handler. */
-    public record Uncaught(String actor, String exception) {}
+    public record Uncaught(String actor, String exception) {
+        public Uncaught {
+            exception = Secrets.mask(exception);
+        }
+    }
 
     public StepRecord {
         cuts = List.copyOf(cuts);

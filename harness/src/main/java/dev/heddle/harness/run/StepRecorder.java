@@ -6,6 +6,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
@@ -15,6 +16,7 @@ import dev.heddle.harness.run.StepRecord.Output;
 import dev.heddle.harness.run.StepRecord.Uncaught;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,10 @@ final class StepRecorder {
     StepRecord record(Action action, World world) {
         History history = world.history();
         Event event = At.plain(action.toEvent());
+        if (event instanceof Command command && !history.isCurrentChosen()) {
+            // No schedule holds the queries of a fair end, so their secrets need not be restorable.
+            event = new Command(command.client(), command.node(), Secrets.mask(command.text()));
+        }
         // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.
         boolean byRule = !history.isCurrentChosen() || world.simulated() && !(event instanceof Event.External);
         NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);
@@ -62,7 +68,7 @@ final class StepRecorder {
         NodeView view = world.cluster().view(node.index());
         Map<String, String> fields = new LinkedHashMap<>();
         if (view != null) {
-            view.fields((field, value) -> fields.put(field, world.cluster().text(value)));
+            view.fields((field, value) -> fields.put(field, Secrets.mask(field, world.cluster().text(value))));
         } else if (before != null) {
             fields.putAll(before.fields());
         }

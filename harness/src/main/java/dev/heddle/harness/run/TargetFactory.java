@@ -3,6 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.secret.SecretStore;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -69,12 +70,14 @@ public interface TargetFactory {
     }
 
     /**
-     * Creates the target that a header describes.
+     * Creates the target that a header describes, with the real values of its masked options.
      *
      * @throws IllegalArgumentException if the configuration is not valid; the message is shown to the user
      */
     default Target create(Header header) {
-        return create(header.nodes(), header.network(), header.bugs(), header.targetOptions());
+        SortedMap<String, String> options = new TreeMap<>(header.targetOptions());
+        options.replaceAll((key, value) -> SecretStore.OPTIONS.restore(key + "=" + value).substring(key.length() + 1));
+        return create(header.nodes(), header.network(), header.bugs(), options);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -87,6 +88,10 @@ public interface Event {
      * @param occurrence the number of the message among those with the same sender, receiver and text, from 1
      */
     record Envelope(String from, String to, String text, int occurrence) {
+        public Envelope {
+            text = Secrets.mask(text);
+        }
+
         /** Returns the envelope as part of an event's line. */
         public String line() {
             return from + " -> " + to + " " + Escapes.escape(text) + " #" + occurrence;

@@ -1,8 +1,12 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.secret.Secrets;
 import java.util.Arrays;
 
-/** Shortens the texts of an application's values, so that a line of a report stays readable. */
+/**
+ * Shortens the texts of an application's values, so that a line of a report stays readable. Secrets are masked first,
+ * because an excerpt may lack their keys.
+ */
 public final class Excerpt {
     /** The number of characters up to which a value is shown whole. */
     private static final int MAX_VALUE = 160;
@@ -12,7 +16,8 @@ public final class Excerpt {
     private Excerpt() {}
 
     /** Returns the text or, if it has more than {@code length} characters, its beginning and an ellipsis. */
-    public static String of(String text, int length) {
+    public static String of(String whole, int length) {
+        String text = Secrets.mask(whole);
         return text.length() <= length
                 ? text
                 : text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length) + "…";
@@ -28,8 +33,8 @@ public final class Excerpt {
      * long text, and escapes line breaks, because they may be the difference.
      */
     public static String contrasted(String text, String other) {
-        String line = Escapes.escape(text);
-        int differs = Arrays.mismatch(line.toCharArray(), Escapes.escape(other).toCharArray());
+        String line = Escapes.escape(Secrets.mask(text));
+        int differs = Arrays.mismatch(line.toCharArray(), Escapes.escape(Secrets.mask(other)).toCharArray());
         int from = differs - CONTEXT;
         int to = differs + CONTEXT;
         return (from <= 2 * CONTEXT ? "" : line.substring(0, CONTEXT) + "…")

@@ -64,11 +64,11 @@ final class Fields {
         String name = type.getName().substring(type.getName().lastIndexOf('.') + 1);
         String simple = type.getSimpleName().isEmpty() ? name : type.getSimpleName().replaceFirst("(?<=.)\\$$", "");
         if (type.isRecord()) {
-            return new Form(simple + "[", ", ", "]", labels, false, caches);
+            return new Form(simple + "[", ", ", "]", labels, List.of(), false, caches);
         }
         return fields.length == 0
                 ? new Form(simple, "", "")
-                : new Form(simple + "{", ", ", "}", labels, false, caches);
+                : new Form(simple + "{", ", ", "}", labels, List.of(), false, caches);
     }
 
     /** Returns the fields that are part of an object's value. Volatile fields are not. */

@@ -47,17 +47,33 @@ public final class ObjectText {
     private int objects;
     private int threadSafeObjects;
 
+    private boolean exact;
+
     private ObjectText() {}
 
-    /** Returns the text of an object or of a {@linkplain #capture snapshot}. */
+    /**
+     * Returns the text of an object or of a {@linkplain #capture snapshot}. Secret fields of case classes are masked,
+     * because the text lacks the keys by which they could be masked later.
+     */
     public static String of(Object object) {
+        return text(object, false);
+    }
+
+    /** Returns the text of an object without any masks, for a property that parses it. */
+    public static String exact(Object object) {
+        return text(object, true);
+    }
+
+    private static String text(Object object, boolean exact) {
         boolean snapshot = object instanceof Parts || object instanceof OwnText || object instanceof ThreadSafe;
         String own = snapshot ? null : ObjectType.of(object).ownText(object);
         if (own != null) {
             return own;
         }
         StringBuilder out = new StringBuilder();
-        new ObjectText().append(object, out);
+        ObjectText renderer = new ObjectText();
+        renderer.exact = exact;
+        renderer.append(object, out);
         return out.toString();
     }
 
@@ -122,7 +138,7 @@ public final class ObjectText {
         for (int i = 0; i < parts.values().length; i++) {
             StringBuilder text = new StringBuilder(parts.form().label(i));
             append(parts.values()[i], text);
-            texts.add(text.toString());
+            texts.add(exact ? text.toString() : parts.form().masked(i, text.toString()));
         }
         Form form = parts.form();
         if (isCutArbitrarily(parts)) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.secret.Secrets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -15,16 +16,28 @@ record Parts(Form form, Object[] values) {
      * The format of the parts.
      *
      * @param labels the text before each part; none for the elements of a collection
+     * @param keys the names of the parts if the text does not show them, as in a case class; otherwise none
      * @param sorted true if the parts have no defined order
      * @param caches the parts that may hold values computed on first use
      */
-    record Form(String open, String separator, String close, List<String> labels, boolean sorted, BitSet caches) {
+    record Form(String open, String separator, String close, List<String> labels, List<String> keys, boolean sorted, BitSet caches) {
         Form(String open, String separator, String close) {
-            this(open, separator, close, List.of(), false, new BitSet());
+            this(open, separator, close, List.of(), List.of(), false, new BitSet());
         }
 
         Form asSorted() {
-            return new Form(open, separator, close, labels, true, caches);
+            return new Form(open, separator, close, labels, keys, true, caches);
+        }
+
+        Form withKeys(List<String> names) {
+            return new Form(open, separator, close, labels, names, sorted, caches);
+        }
+
+        /** Masks the text of a part if its hidden name says that it is a secret. */
+        String masked(int part, String text) {
+            return part < keys.size() && Secrets.isSecret(keys.get(part), text)
+                    ? Secrets.mask(keys.get(part), text)
+                    : text;
         }
 
         String label(int part) {

@@ -2,6 +2,7 @@ package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.schedule.Parts.Form;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -45,10 +46,18 @@ public final class ScalaParts {
         Form[] form = new Form[1];
         return object -> {
             if (form[0] == null) {
-                form[0] = new Form((tuple ? "" : call(product, "productPrefix", object)) + "(", ",", ")");
+                form[0] = new Form((tuple ? "" : call(product, "productPrefix", object)) + "(", ",", ")")
+                        .withKeys(fieldNames(type));
             }
             return new Parts(form[0], elements(product, object));
         };
+    }
+
+    /** Returns the names of a case class's fields, those of its constructor first. */
+    private static List<String> fieldNames(Class<?> type) {
+        return Fields.of(type).keySet().stream()
+                .filter(field -> field.getDeclaringClass() == type && !ClassFields.isLazy(field))
+                .map(ClassFields::name).toList();
     }
 
     private static Object[] elements(Class<?> product, Object object) {

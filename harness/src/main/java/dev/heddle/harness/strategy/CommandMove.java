@@ -62,7 +62,7 @@ final class CommandMove extends Move {
         String client = "c" + (1 + rng.nextInt(clients));
         Node server = serving(client, world);
         Node receiver = receiver(text, returns(server, rng) ? server : addressees(world).up(i), world, rng);
-        return receiver == null ? null : new Command(client, receiver.name(), text);
+        return receiver == null ? null : new Command(client, receiver.name(), text).masked(world);
     }
 
     /** Returns the chosen node if it accepts the command, otherwise a random node that does, or null. */

@@ -132,11 +132,11 @@ public final class FairEndStrategy implements Strategy {
             probesLeft--;
             world.census().probesBegin();
             Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
-            return new Command(Workload.PROBER, receiver.name(), probe);
+            return new Command(Workload.PROBER, receiver.name(), probe).masked(world);
         }
         Command query = deadlines.query(dueNanos);
         if (query != null) {
-            return query;
+            return query.masked(world);
         }
         missed = deadlines.missedBefore(dueNanos);
         if (missed != null || dueNanos > world.fairEnd().overNanos()) {

@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -78,7 +79,8 @@ public record TestFailure(String type, String message, String place, List<String
 
     /** Returns a message in one line. Cuts the middle out of a long one, because values are often at its end. */
     private static String message(Throwable thrown) {
-        String message = StableText.of(Objects.toString(thrown.getMessage(), "")).strip().replaceAll("\\s+", " ");
+        String message = Secrets.mask(StableText.of(Objects.toString(thrown.getMessage(), "")))
+                .strip().replaceAll("\\s+", " ");
         return message.length() <= MAX_MESSAGE
                 ? message
                 : message.substring(0, MAX_MESSAGE / 2) + " … " + message.substring(message.length() - MAX_MESSAGE / 2);

@@ -14,6 +14,7 @@ public final class Operator {
     int startedFirst;
 
     private final World world;
+    private final CommandSecrets secrets = new CommandSecrets();
 
     Operator(World world) {
         this.world = world;
@@ -88,9 +89,13 @@ public final class Operator {
         world.time().beginRound(world.nodes());
     }
 
+    public CommandSecrets secrets() {
+        return secrets;
+    }
+
     /** Returns true if clients send this command to a node. */
     public boolean accepts(Node node, String command) {
-        return world.system.accepts(node, command);
+        return world.system.accepts(node, secrets.restore(command));
     }
 
     /** Sends a client's command. */
@@ -98,7 +103,7 @@ public final class Operator {
         if (!node.up()) {
             world.failures.commandLost();
         }
-        world.pendingEvents.add(world.clients.invoked(client, node, text, world.system));
+        world.pendingEvents.add(world.clients.invoked(client, node, secrets.restore(text), world.system));
     }
 
     /** Duplicates a message, even if its sender has crashed. */

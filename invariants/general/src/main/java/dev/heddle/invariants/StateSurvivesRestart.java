@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.secret.Secrets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +57,7 @@ final class StateSurvivesRestart implements Invariant {
                 return null;
             }
             Map<String, String> fields = new TreeMap<>();
-            view.fields((name, value) -> fields.put(name, cluster.text(value)));
+            view.fields((name, value) -> fields.put(name, Secrets.mask(name, cluster.text(value))));
             Stored now = new Stored(revision, fields);
             Stored before = last.put(node, now);
             boolean comparable = crashed.remove(node) && before != null && before.revision() == revision;

@@ -2,6 +2,7 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
 import java.util.regex.Pattern;
 
 /** Formats the application's text for reports: one line of bounded length that is the same in every run. */
@@ -15,7 +16,7 @@ public final class Text {
     /** Returns the text in one line, without identity hashes and lambda numbers, cut after 200 characters. */
     public static String line(String text) {
         String line = BREAKS.matcher(text.strip()).replaceAll(" ");
-        line = StableText.of(line);
+        line = Secrets.mask(StableText.of(line));
         return line.length() <= MAX_LENGTH ? line : Excerpt.of(line, MAX_LENGTH - 1);
     }
 }

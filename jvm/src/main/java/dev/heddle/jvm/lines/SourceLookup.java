@@ -1,5 +1,6 @@
 package dev.heddle.jvm.lines;
 
+import dev.heddle.harness.secret.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ public final class SourceLookup {
     private SourceLookup() {}
 
     /**
-     * Returns the lines of a source file, or none if it cannot be found or read.
+     * Returns the lines of a source file with its secrets masked, or none if it cannot be found or read.
      *
      * @param classes the folder or jar with its classes
      * @param path the package and the name, such as {@code com/example/Cart.java}
@@ -35,7 +36,7 @@ public final class SourceLookup {
                     Stream.of(Path.of(""))).flatMap(module -> ROOTS.stream().map(module::resolve))
                     .map(root -> root.resolve(path)).filter(Files::isRegularFile).findFirst();
             byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : fromJar(classes, path);
-            return new String(bytes, StandardCharsets.UTF_8).lines().toList();
+            return new String(bytes, StandardCharsets.UTF_8).lines().map(Secrets::maskSource).toList();
         } catch (IOException | InvalidPathException missing) {
             return List.of();
         }

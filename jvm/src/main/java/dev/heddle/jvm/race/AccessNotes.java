@@ -4,6 +4,7 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.secret.Secrets;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -137,7 +138,8 @@ public final class AccessNotes {
     }
 
     private static String words(boolean writes, String name, Object value) {
-        return text(value).map(text -> writes ? "sets " + name + " to " + text : "reads " + name + " = " + text)
+        Object shown = value instanceof String string ? Secrets.mask(name, string) : value;
+        return text(shown).map(text -> writes ? "sets " + name + " to " + text : "reads " + name + " = " + text)
                 .orElse((writes ? "sets " : "reads ") + name);
     }
 

@@ -66,7 +66,7 @@ final class GuidedReplay implements Strategy {
         if (matching == Matching.IN_TURN) {
             // Prefer the first message with the same text to the first of its kind.
             List<Integer> all = sameKind(channel, channel.size(), envelope);
-            int index = all.stream().filter(i -> channel.get(i).text().equals(envelope.text())).findFirst()
+            int index = all.stream().filter(i -> channel.get(i).hasText(envelope.text())).findFirst()
                     .orElse(all.isEmpty() ? -1 : all.get(0));
             if (index >= channel.choices()) {
                 // Deliver the head of the channel, then retry this event.

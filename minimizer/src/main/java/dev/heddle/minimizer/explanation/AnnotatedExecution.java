@@ -27,6 +27,7 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ final class AnnotatedExecution implements StepListener {
 
     private void addOrigin(Note creation, World world) {
         Pending created = world.history().created().get(Integer.parseInt(creation.about()));
-        Integer sent = actions.remove("sends " + created.text() + " to " + Sentences.name(created.receiver().name()));
+        Integer sent = actions.remove("sends " + Secrets.mask(created.text()) + " to " + Sentences.name(created.receiver().name()));
         origins.put(created.toEvent(), new Creation(sent == null ? size() : sent, creation.site(),
                 created instanceof Timer ? Long.parseLong(creation.text()) : 0, created));
     }
@@ -276,7 +277,7 @@ final class AnnotatedExecution implements StepListener {
     /** Returns the step of the first command without an answer that a violation names, or -1. */
     int unanswered(Violation violation) {
         return unanswered.values().stream().filter(step -> event(step) instanceof Command command
-                && violation.detail().contains(command.client() + " sent " + command.text() + " to "))
+                && violation.detail().contains(command.client() + " sent " + Secrets.mask(command.text()) + " to "))
                 .findFirst().orElse(-1);
     }
 

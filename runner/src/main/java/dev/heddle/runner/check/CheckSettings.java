@@ -15,6 +15,7 @@ import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.secret.SecretStore;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.Nearest;
@@ -143,7 +144,7 @@ public final class CheckSettings implements Check {
     @Override
     public CheckSettings options(String... values) {
         for (String option : values) {
-            String[] parts = option.split("=", 2);
+            String[] parts = SecretStore.OPTIONS.maskAndKeep(option).split("=", 2);
             options.put(parts[0], parts.length == 1 ? "" : parts[1]);
         }
         return this;

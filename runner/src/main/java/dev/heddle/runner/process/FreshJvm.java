@@ -1,5 +1,6 @@
 package dev.heddle.runner.process;
 
+import dev.heddle.harness.secret.SecretStore;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,10 +73,9 @@ public class FreshJvm {
                 flags.add(AgentJar.flag(folder.resolve("agent.jar")));
             }
             List<String> command = command(flags, arguments);
-            Process process = new ProcessBuilder(command)
-                    .redirectOutput(out.toFile())
-                    .redirectError(err.toFile())
-                    .start();
+            ProcessBuilder builder = new ProcessBuilder(command);
+            builder.environment().putAll(SecretStore.OPTIONS.environment());
+            Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
             running.add(process);
             try {
                 if (abandoned) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.process;
 
+import dev.heddle.harness.secret.Secrets;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -25,7 +26,8 @@ public final class Launch {
 
     /** Returns a command line of this program, quoted for a shell. */
     public static String commandLine(List<String> arguments) {
-        return program() + arguments.stream().map(a -> " " + quoted(a)).collect(Collectors.joining());
+        return program() + arguments.stream().map(a -> " " + quoted(Secrets.maskArgument(a)))
+                .collect(Collectors.joining());
     }
 
     /** Returns the command that replays a schedule: the build tool's, if one started this JVM. */

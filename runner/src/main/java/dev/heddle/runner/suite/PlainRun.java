@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgress;
@@ -146,7 +147,7 @@ final class PlainRun {
 
     /** Describes a JVM that has left no results. The tests are to blame only if they have begun. */
     private Map<String, Result> withoutResults(boolean begun, String what, String output) {
-        List<String> lines = Stream.concat(Stream.of(what), output.lines().limit(SHOWN_OUTPUT_LINES)).toList();
+        List<String> lines = Stream.concat(Stream.of(what), Secrets.mask(output).lines().limit(SHOWN_OUTPUT_LINES)).toList();
         return new TreeMap<>(begun && !killed
                 ? Map.of(TestProgress.FIXTURE, new Result(TestResult.Status.FAILED, lines))
                 : Map.of(NOT_RUN, new Result(TestResult.Status.SKIPPED, lines)));

@@ -4,6 +4,7 @@ import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
@@ -81,22 +82,27 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
                 : " (see " + command.getCommandSpec().qualifiedName() + " --help)";
         output.remark(line + help);
         if (output.debug()) {
-            e.printStackTrace(output.err());
+            output.err().print(stackTrace(e));
         }
         output.failed(ExitCode.USAGE, line);
         return ExitCode.USAGE;
     }
 
-    private String stack(Throwable e) {
+    private static String stackTrace(Throwable e) {
         StringWriter text = new StringWriter();
         e.printStackTrace(new PrintWriter(text, true));
+        return Secrets.mask(text.toString());
+    }
+
+    private String stack(Throwable e) {
+        String text = stackTrace(e);
         if (output.debug()) {
             output.err().print(text);
             return "the stack trace above";
         }
         try {
             Path file = Files.createTempFile("heddle-error-", ".log");
-            Files.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+            Files.write(file, text.getBytes(StandardCharsets.UTF_8));
             return "the stack trace in " + file;
         } catch (IOException | Error unwritable) {
             // The JDK cannot create temporary files if the application has removed its security providers.
@@ -109,6 +115,6 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
     }
 
     private static String oneLine(String message) {
-        return message.strip().replaceAll("\\s*\\R\\s*", " ");
+        return Secrets.mask(message).strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.api.internal.command;
 
 import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.secret.Secrets;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -100,7 +101,9 @@ final class CommandWriter {
         for (int i = 0; i < shape.names.size(); i++) {
             try {
                 String text = write(shape.value(value, i), shape.types.get(i));
-                texts.add(shape.isCaseClass() ? text : shape.names.get(i) + "=" + text);
+                // A secret needs its key, or it would not be masked.
+                boolean bare = shape.isCaseClass() && !Secrets.isSecret(shape.names.get(i), text);
+                texts.add(bare ? text : shape.names.get(i) + "=" + text);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(name + "." + shape.names.get(i) + ": " + e.getMessage(), e);
             }

@@ -1,6 +1,7 @@
 package dev.heddle.cli.distribution;
 
 import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
@@ -52,7 +53,7 @@ final class CommandSettings {
     private static String value(OptionSpec option) {
         return option.getValue() instanceof File file
                 ? file.getName() + " with the checksum " + checksum(file.toPath())
-                : String.join(",", option.stringValues());
+                : option.stringValues().stream().map(Secrets::maskArgument).collect(Collectors.joining(","));
     }
 
     /** Returns the arguments that all processes share, plus the class path. */
@@ -62,7 +63,7 @@ final class CommandSettings {
         for (OptionSpec option : command.options()) {
             String name = option.longestName();
             if (!OWN.contains(name) || name.startsWith("--classpath")) {
-                option.stringValues().forEach(value -> arguments.add(name + "=" + value));
+                option.stringValues().forEach(value -> arguments.add(name + "=" + Secrets.maskArgument(value)));
             }
         }
         return arguments;

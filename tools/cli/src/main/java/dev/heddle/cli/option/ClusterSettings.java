@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import java.io.File;
 import java.util.List;
@@ -49,6 +50,8 @@ final class ClusterSettings {
                         .flatMap(path -> config.withOnlyPath(path).entrySet().stream()))
                 .map(setting -> setting.getKey() + "=" + setting.getValue().render(ConfigRenderOptions.concise()))
                 .filter(setting -> !setting.contains(UNSET))
+                // The test cluster reaches no real server, so neither a search nor a replay needs the secrets.
+                .map(setting -> Secrets.replace(setting, secret -> Secrets.MASKED))
                 .sorted()
                 .collect(Collectors.joining(","));
         if (settings.isEmpty()) {

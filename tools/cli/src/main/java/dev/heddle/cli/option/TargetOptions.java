@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.secret.SecretStore;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
@@ -157,10 +158,11 @@ public final class TargetOptions {
         } else if (config != null) {
             map.put("config", ClusterSettings.read(config, classPath.hasPekko()));
         }
-        for (String option : options) {
+        for (String given : options) {
+            String option = SecretStore.OPTIONS.maskAndKeep(given);
             int equals = option.indexOf('=');
             String key = equals < 0 ? option : option.substring(0, equals);
-            if (key.isEmpty() || option.chars().anyMatch(Character::isWhitespace)) {
+            if (key.isEmpty() || given.chars().anyMatch(Character::isWhitespace)) {
                 throw new UsageException("--target-option '" + option + "' must be K or K=V, without spaces");
             }
             if (map.put(key, equals < 0 ? "" : option.substring(equals + 1)) != null) {

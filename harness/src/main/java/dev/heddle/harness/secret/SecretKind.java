@@ -1,0 +1,62 @@
+package dev.heddle.harness.secret;
+
+import java.util.regex.Pattern;
+
+/** The rules that tell from a key and its value whether the value is a secret. */
+enum SecretKind {
+    /** Keys whose values are secret unless they are empty or a switch. */
+    PASSWORD("(?i)^(?!(null|none|nil|true|false|on|off|optional\\.empty|\\w+\\(\\))$)[^\\p{L}\\p{N}]*+.",
+            "password", "passwd", "pwd", "passphrase", "secret", "credential", "apikey", "accesskey", "secretkey",
+            "privatekey", "accountkey", "signingkey", "encryptionkey", "jaasconfig", "authuserinfo"),
+
+    /**
+     * Keys that protocols also use for harmless values, such as a fencing token. A secret value begins with a scheme of
+     * HTTP, or has a long word that is neither a number nor the name of a class or a field.
+     */
+    TOKEN("^" + SecretKind.SCHEME + "|(?<![\\w+/.~-])(?=[\\d_+/.~-]*+[A-Za-z])[\\w+/.~-]{12,}+(?![\\[({]|=\\w)",
+            "token", "authorization", "cookie", "jwt");
+
+    /** The word before the credentials in a header of HTTP. */
+    static final String SCHEME = "(?i:Bearer|Basic|Digest|Negotiate|Token|ApiKey) ";
+
+    private static final SecretKind[] ALL = values();
+
+    private final Pattern secretValue;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The array is never changed.
+    private final String[] endings;
+
+    SecretKind(String secretValue, String... endings) {
+        this.secretValue = Pattern.compile(secretValue);
+        this.endings = endings;
+    }
+
+    /** Returns the kind of the key that ends before an index of a text, or null if the key is harmless. */
+    static SecretKind ofKey(String text, int end) {
+        int singular = end > 0 && Character.toLowerCase(text.charAt(end - 1)) == 's' ? end - 1 : end;
+        for (SecretKind kind : ALL) {
+            for (String ending : kind.endings) {
+                if (endsWith(text, singular, ending)) {
+                    return kind;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Ignores case and punctuation, so that {@code API_KEY} ends with {@code apikey}. */
+    private static boolean endsWith(String text, int end, String ending) {
+        int left = ending.length();
+        for (int i = end - 1; i >= 0 && left > 0; i--) {
+            char c = text.charAt(i);
+            if (c != '-' && c != '_' && c != '.' && Character.toLowerCase(c) != ending.charAt(--left)) {
+                return false;
+            }
+        }
+        return left == 0;
+    }
+
+    boolean isSecret(String value) {
+        return secretValue.matcher(value).find();
+    }
+}

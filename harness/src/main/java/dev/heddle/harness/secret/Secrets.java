@@ -1,0 +1,104 @@
+package dev.heddle.harness.secret;
+
+import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.secret.SecretScanner.Range;
+import java.util.HexFormat;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces values whose keys look like secrets by masks such as {@code MASKED_3fa9c1}.
+ *
+ * <p>A text is masked when it enters a record that is only shown or saved, such as an event, a violation or a line of
+ * the log. That is before it is shortened or escaped, which may separate a value from its key. The application and the
+ * properties get the real values. A mask ends in a short hash of its value, so that a replay can tell messages apart.
+ * Masking a text again does not change it.
+ */
+public final class Secrets {
+    /** The beginning of each mask. */
+    public static final String MASKED = "MASKED";
+
+    private static final int HASH_DIGITS = 6;
+
+    static final Pattern MASK = Pattern.compile(MASKED + "_[0-9a-f]{" + HASH_DIGITS + "}");
+
+    private Secrets() {}
+
+    /** Returns a text with its secrets masked, or null for null. */
+    public static String mask(String text) {
+        return text == null ? null : replace(text, Secrets::maskOf);
+    }
+
+    /** Masks a whole value if its key says that it is a secret, and otherwise the secrets within the value. */
+    public static String mask(String key, String value) {
+        return isSecret(key, value) ? maskOf(value) : mask(value);
+    }
+
+    /** Masks an argument such as {@code --option=password=a,b}, whose value extends to its end. */
+    public static String maskArgument(String argument) {
+        return replaceInArgument(argument, Secrets::maskOf);
+    }
+
+    /** Masks a line of source code. Only string literals are changed. */
+    public static String maskSource(String line) {
+        return replace(line, Secrets::maskOf,
+                start -> line.substring(0, start).replace("\\\"", "").chars().filter(c -> c == '"').count() % 2 == 1);
+    }
+
+    /** Returns true if a masked text stands for a real text. */
+    public static boolean matches(String masked, String real) {
+        return masked.equals(real) || masked.contains(MASKED) && masked.equals(mask(real));
+    }
+
+    /** Returns true if a value must be masked because of its key. */
+    public static boolean isSecret(String key, String value) {
+        SecretKind kind = SecretKind.ofKey(key, key.length());
+        return kind != null && value != null && !isMask(value) && kind.isSecret(value);
+    }
+
+    /** Replaces each secret in a text by the result of a function. */
+    public static String replace(String text, UnaryOperator<String> replacement) {
+        return replace(text, replacement, start -> true);
+    }
+
+    private static String replace(String text, UnaryOperator<String> replacement, IntPredicate mayStartAt) {
+        Range secret = SecretScanner.next(text, 0);
+        if (secret == null) {
+            return text;
+        }
+        StringBuilder out = new StringBuilder();
+        int copied = 0;
+        while (secret != null) {
+            String value = text.substring(secret.start(), secret.end());
+            if (!isMask(value) && mayStartAt.test(secret.start())) {
+                out.append(text, copied, secret.start()).append(replacement.apply(value));
+                copied = secret.end();
+            }
+            secret = SecretScanner.next(text, Math.max(copied, secret.start()));
+        }
+        return out.append(text, copied, text.length()).toString();
+    }
+
+    static String replaceInArgument(String argument, UnaryOperator<String> replacement) {
+        int equals = argument.indexOf('=', argument.startsWith("--") ? argument.indexOf('=') + 1 : 0);
+        String value = argument.substring(equals + 1);
+        return equals > 0 && isSecret(argument.substring(0, equals), value)
+                ? argument.substring(0, equals + 1) + replacement.apply(value)
+                : replace(argument, replacement);
+    }
+
+    /** Returns true for a mask, even if an ellipsis has cut it short. */
+    private static boolean isMask(String value) {
+        int cut = value.indexOf('…');
+        return value.startsWith(MASKED) || cut > 0 && MASKED.startsWith(value.substring(0, cut));
+    }
+
+    static String maskOf(String value) {
+        long hash = 0;
+        for (int i = 0; i < value.length(); i++) {
+            hash = Mix64.mix(hash, value.charAt(i));
+        }
+        return MASKED + "_" + HexFormat.of().toHexDigits(hash, HASH_DIGITS);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.secret.SecretStore;
+import dev.heddle.harness.secret.Secrets;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Masks the secrets in commands, and restores them when a command is sent.
+ *
+ * <p>A replay gets the values from a fixed sample of the scenario's commands, in which a real password occurs again and
+ * again. A value that was drawn at random could not be restored in this way. It is no secret, and is not masked.
+ */
+public final class CommandSecrets {
+    private Supplier<List<String>> sample = List::of;
+
+    /** Null until a command has a secret. */
+    private SecretStore store;
+
+    CommandSecrets() {}
+
+    /** Sets the function that draws the sample. */
+    public void sampleBy(Supplier<List<String>> commands) {
+        sample = commands;
+    }
+
+    /** Returns the text of a command for a schedule. */
+    public String mask(String command) {
+        return Secrets.mask(command).equals(command) ? command : store().maskKnown(command);
+    }
+
+    String restore(String command) {
+        try {
+            return command.contains(Secrets.MASKED) ? store().restore(command) : command;
+        } catch (IllegalArgumentException unknown) {
+            throw HookError.wrong("the scenario", "has other secrets than the schedule: " + unknown.getMessage());
+        }
+    }
+
+    private SecretStore store() {
+        if (store == null) {
+            store = SecretStore.ofRepeated(sample.get());
+        }
+        return store;
+    }
+}
