@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands that clients send. Each command is a text in schedules and a message to an actor. */
 public interface Commands {
-    /** Returns the text of the next command, or null if there is none. */
+    /** Returns the text of the next command, or null if there is none. It must depend only on the draws. */
     @Nullable
     String next(Draws draws);
 

@@ -8,6 +8,10 @@ public final class StableText {
     private static final Pattern IDENTITY_HASH = Pattern.compile(
             "@(?:(?<=[\\w$;\\]\\[)]@)[0-9a-f]{5,8}|(?<=(?:\\b[A-Z]|[$;])\\w{0,100}@|[\\])]@)[0-9a-f]{1,4})\\b"
                     + "(?!\\.\\d)");
+    /** Also matches the user and password of a URL, in group 1. A host such as {@code db} looks like a hash. */
+    private static final Pattern LOGIN_OR_HASH =
+            Pattern.compile("(://[^\\s/:,]*:[^\\s/,()\\[\\]]+@)|" + IDENTITY_HASH);
+
     /** Matches the hash of a class loader in the JVM's own messages: {@code loader 'app' @49d1f1f1}. */
     private static final Pattern LOADER_HASH = Pattern.compile("(loader (?:'[^']*'|[\\w.$]+)) @[0-9a-f]{1,8}\\b");
     private static final Pattern LAMBDA_NUMBER = Pattern.compile("\\$\\$Lambda[$/0-9a-zA-Z]*");
@@ -41,6 +45,8 @@ public final class StableText {
         if (stable.contains("loader ")) {
             stable = LOADER_HASH.matcher(stable).replaceAll("$1");
         }
-        return IDENTITY_HASH.matcher(stable).replaceAll("");
+        return stable.contains("://")
+                ? LOGIN_OR_HASH.matcher(stable).replaceAll("$1")
+                : IDENTITY_HASH.matcher(stable).replaceAll("");
     }
 }

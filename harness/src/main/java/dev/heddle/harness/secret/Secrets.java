@@ -27,7 +27,13 @@ public final class Secrets {
 
     /** Returns a text with its secrets masked, or null for null. */
     public static String mask(String text) {
-        return text == null ? null : replace(text, Secrets::maskOf);
+        String masked = text;
+        // A secret with quotes or brackets can hide another one, which appears once the first is masked.
+        for (String before = null; masked != null && !masked.equals(before);) {
+            before = masked;
+            masked = replace(before, Secrets::maskOf);
+        }
+        return masked;
     }
 
     /** Masks a whole value if its key says that it is a secret, and otherwise the secrets within the value. */

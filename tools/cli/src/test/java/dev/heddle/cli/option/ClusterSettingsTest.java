@@ -42,4 +42,11 @@ class ClusterSettingsTest {
         assertEquals("akka.cluster.downing-provider-class=\"akka.cluster.sbr.SplitBrainResolverProvider\","
                 + "akka.cluster.seed-nodes=[\"akka://shop@10.0.0.1:7355\"]", read(false));
     }
+
+    @Test
+    void replacesSecrets() throws IOException {
+        Path file = Files.writeString(folder.resolve("secret.conf"), "akka.discovery { password = abc, port = 1 }");
+        assertEquals("akka.discovery.password=\"MASKED\",akka.discovery.port=1",
+                ClusterSettings.read(file.toFile(), false));
+    }
 }
