@@ -1,11 +1,11 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.fuzz.WholeFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,8 +93,12 @@ public final class BundledJars {
         String key = name.substring(name.lastIndexOf('/') + 1, name.lastIndexOf('.'))
                 + "-" + Long.toHexString(entry.getCrc());
         Path cached = CacheFolder.jar(cache, key);
-        if (cached != null && Files.isWritable(cache)) {
-            return copy(zip, entry, cached);
+        if (cached != null) {
+            try {
+                return copy(zip, entry, cached);
+            } catch (IOException unusable) {
+                // The cache is full or read-only, so the temporary folder is tried.
+            }
         }
         Path file = temporaryFolder().resolve(key + ".jar");
         file.toFile().deleteOnExit();
@@ -104,12 +108,8 @@ public final class BundledJars {
     /** Copies an entry unless the file is complete already. Several processes may do so at once. */
     private static Path copy(ZipFile zip, ZipEntry entry, Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
-            Path written = Files.createTempFile(file.getParent(), "new", ".tmp");
             try (InputStream in = zip.getInputStream(entry)) {
-                Files.copy(in, written, StandardCopyOption.REPLACE_EXISTING);
-                Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(written);
+                WholeFile.write(file, in.readAllBytes());
             }
         }
         return file;

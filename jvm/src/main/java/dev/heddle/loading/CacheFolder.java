@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.fuzz.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -86,7 +87,8 @@ final class CacheFolder {
         record Used(Path file, long lastModifiedMillis, long size) {}
         List<Used> files;
         try (Stream<Path> listed = Files.list(folder)) {
-            files = listed.filter(file -> file.toString().endsWith(ARCHIVE) || file.toString().endsWith(JAR))
+            files = listed.filter(file -> file.toString().endsWith(ARCHIVE) || file.toString().endsWith(JAR)
+                    || WholeFile.isDraft(file))
                     .map(Path::toFile)
                     .map(file -> new Used(file.toPath(), file.lastModified(), file.length()))
                     .sorted(Comparator.comparing(Used::lastModifiedMillis).reversed())

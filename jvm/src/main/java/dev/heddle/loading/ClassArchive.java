@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.fuzz.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,13 +91,7 @@ final class ClassArchive {
     private void replaceFile() throws IOException {
         ByteArrayOutputStream clean = new ByteArrayOutputStream();
         versions.values().forEach(contents -> contents.forEach(content -> clean.writeBytes(recordOf(content))));
-        Path replacement = Files.createTempFile(file.getParent(), "new", ".tmp");
-        try {
-            Files.write(replacement, clean.toByteArray());
-            Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(replacement);
-        }
+        WholeFile.write(file, clean.toByteArray());
     }
 
     /** Returns the newest usable version of a class by its name with dots, or null. */

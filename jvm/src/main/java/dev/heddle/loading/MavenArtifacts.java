@@ -1,10 +1,10 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.fuzz.WholeFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,19 +80,28 @@ public final class MavenArtifacts {
 
     /** @param kept the file that gets the answer, or null */
     private static List<Path> askMaven(String pom, Path kept) throws IOException {
-        Path folder = kept == null
-                ? Files.createTempDirectory("heddle-maven")
-                : Files.createTempDirectory(kept.getParent(), "maven");
+        Path folder = Files.createTempDirectory("heddle-maven-");
         Path project = folder.resolve("pom.xml");
         Path answer = folder.resolve("classpath");
         try {
             run("mvn", "-B", "-q", "-f", Files.writeString(project, pom).toString(), GOAL, "-DincludeScope=runtime",
                     "-Dmdep.outputFile=" + answer);
-            return read(kept == null ? answer : Files.move(answer, kept, StandardCopyOption.ATOMIC_MOVE));
+            if (kept != null) {
+                keep(Files.readAllBytes(answer), kept);
+            }
+            return read(answer);
         } finally {
             for (Path temporary : List.of(project, answer, folder)) {
                 Files.deleteIfExists(temporary);
             }
+        }
+    }
+
+    private static void keep(byte[] answer, Path file) {
+        try {
+            WholeFile.write(file, answer);
+        } catch (IOException unusable) {
+            // The cache is full or read-only, so the next run asks Maven again.
         }
     }
 

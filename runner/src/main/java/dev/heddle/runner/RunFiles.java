@@ -2,6 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Header;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,18 +99,28 @@ public final class RunFiles {
     /** Saves a binary file. Returns it, or null if that failed. */
     public Path save(String name, byte[] content) {
         try {
-            return RunDirectory.writeWhole(folder().resolve(name), content);
+            return WholeFile.write(folder().resolve(name), content);
         } catch (IOException | UnsupportedOperationException e) {
-            notes.accept("cannot write " + name + " below " + out + ": " + FileErrors.words(e));
+            String problem = "cannot write " + name + " below " + out + ": " + FileErrors.words(e);
+            boolean moved = moveToTemporaryFolder();
+            notes.accept(problem + (moved ? "; trying " + out : ""));
+            return moved ? save(name, content) : null;
         }
-        if (!elsewhere) {
-            elsewhere = true;
-            folder = null;
-            out = Path.of(System.getProperty("java.io.tmpdir"), "heddle-runs");
-            notes.accept("trying " + out);
-            return save(name, content);
+    }
+
+    /** Continues in a new folder that only this user can read. Returns false if that fails, or was done before. */
+    private boolean moveToTemporaryFolder() {
+        if (elsewhere) {
+            return false;
         }
-        return null;
+        try {
+            out = Files.createTempDirectory(Path.of(System.getProperty("java.io.tmpdir")), "heddle-run-");
+        } catch (IOException e) {
+            return false;
+        }
+        folder = out;
+        elsewhere = true;
+        return true;
     }
 
     /** Deletes a saved file, if there is one. */

@@ -47,8 +47,11 @@ public final class FileErrors {
         return to(there.resolve("file"), e);
     }
 
-    /** Returns the exception's type in plain words, followed by its message. */
+    /** Returns the exception's type in plain words, unless it says nothing, followed by its message. */
     public static String words(Exception e) {
+        if (e.getClass() == IOException.class && e.getMessage() != null) {
+            return e.getMessage();
+        }
         String kind = e.getClass().getSimpleName().replaceFirst("(.)(Exception|IOException)$", "$1")
                 .replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
         return e.getMessage() == null ? kind : kind + ": " + e.getMessage();

@@ -15,7 +15,7 @@ class FileErrorsTest {
     private Path folder;
 
     private String to(Path file) {
-        return FileErrors.to(file, assertThrows(IOException.class, () -> RunDirectory.writeWhole(file, "")));
+        return FileErrors.to(file, assertThrows(IOException.class, () -> WholeFile.write(file, "")));
     }
 
     @Test
@@ -45,6 +45,6 @@ class FileErrorsTest {
 
     @Test
     void otherErrorsKeepTheirMessage() {
-        assertEquals("io: no space left", FileErrors.to(folder.resolve("x"), new IOException("no space left")));
+        assertEquals("no space left", FileErrors.to(folder.resolve("x"), new IOException("no space left")));
     }
 }

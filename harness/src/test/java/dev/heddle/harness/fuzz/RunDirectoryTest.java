@@ -7,7 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,9 +40,9 @@ class RunDirectoryTest {
     @Test
     void existingDirectoryIsKept() throws IOException {
         Path first = RunDirectory.create(out, "raft", List.of(), 7);
-        RunDirectory.writeWhole(first.resolve("summary.json"), "1");
+        WholeFile.write(first.resolve("summary.json"), "1");
         Path second = RunDirectory.create(out, "raft", List.of(), 7);
-        RunDirectory.writeWhole(second.resolve("summary.json"), "2");
+        WholeFile.write(second.resolve("summary.json"), "2");
         RunDirectory.create(out, "raft", List.of(), 7);
         assertEquals(List.of("raft-none-7", "raft-none-7-2", "raft-none-7-3"), names(out));
         assertEquals("1", Files.readString(first.resolve("summary.json")));
@@ -54,8 +59,8 @@ class RunDirectoryTest {
     @Test
     void writesCompleteFilesWithoutLeftovers() throws IOException {
         Path run = RunDirectory.create(out, "raft", List.of(), 7);
-        Path file = RunDirectory.writeWhole(run.resolve("found.schedule"), "漢字\n");
-        RunDirectory.writeWhole(run.resolve("found.schedule"), "é\n");
+        Path file = WholeFile.write(run.resolve("found.schedule"), "漢字\n");
+        WholeFile.write(run.resolve("found.schedule"), "é\n");
         assertEquals("é\n", Files.readString(file));
         assertEquals(List.of("found.schedule"), names(run));
     }
@@ -65,7 +70,7 @@ class RunDirectoryTest {
     void aWriteThatFailsLeavesNothingBehind() throws IOException {
         Path run = RunDirectory.create(out, "raft", List.of(), 7);
         Files.createDirectories(run.resolve("taken/inside"));
-        assertThrows(IOException.class, () -> RunDirectory.writeWhole(run.resolve("taken"), "x"));
+        assertThrows(IOException.class, () -> WholeFile.write(run.resolve("taken"), "x"));
         assertEquals(List.of("taken"), names(run));
     }
 
@@ -75,7 +80,21 @@ class RunDirectoryTest {
         assertThrows(IOException.class, () -> RunDirectory.create(file, "raft", List.of(), 7));
         assertThrows(IOException.class, () -> RunDirectory.create(file.resolve("below"), "raft", List.of(), 7));
         Path missing = out.resolve("missing/x.schedule");
-        assertThrows(IOException.class, () -> RunDirectory.writeWhole(missing, "x"));
+        assertThrows(IOException.class, () -> WholeFile.write(missing, "x"));
         assertTrue(Files.notExists(missing.getParent()));
+    }
+
+    @Test
+    void writersWithTheSameProcessIdDoNotDisturbEachOther() throws Exception {
+        Callable<String> writer = () -> Files.readString(WholeFile.write(out.resolve("file"), "whole"));
+        ExecutorService pool = Executors.newFixedThreadPool(4);
+        try {
+            for (Future<String> content : pool.invokeAll(Collections.nCopies(200, writer))) {
+                assertEquals("whole", content.get());
+            }
+        } finally {
+            pool.shutdown();
+        }
+        assertEquals(List.of("file"), names(out));
     }
 }

@@ -6,7 +6,7 @@ import dev.heddle.debugger.Session;
 import dev.heddle.debugger.Stop;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -144,7 +144,7 @@ final class ActCommands {
                 ? List.of(schedule.header().violation() + ": " + session.timeline().violation().detail())
                 : List.of();
         try {
-            RunDirectory.writeWhole(file, ScheduleFormat.write(schedule, comments));
+            WholeFile.write(file, ScheduleFormat.write(schedule, comments));
         } catch (IOException e) {
             throw new DebuggerException(
                     "cannot write '" + name + "' (" + FileErrors.to(file, e) + "); choose another name");

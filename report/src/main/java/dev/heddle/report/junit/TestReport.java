@@ -1,5 +1,6 @@
 package dev.heddle.report.junit;
 
+import dev.heddle.harness.fuzz.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +43,12 @@ public record TestReport(String name, List<Case> cases) {
     /** Writes {@code TEST-<name>.xml} and {@code <name>.md}. */
     public void write(Path folder) throws IOException {
         writeXml(folder);
-        Files.writeString(folder.resolve(name + ".md"), markdown());
+        WholeFile.write(folder.resolve(name + ".md"), markdown());
     }
 
     /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports. */
     public void writeXml(Path folder) throws IOException {
-        Files.writeString(Files.createDirectories(folder).resolve("TEST-" + name + ".xml"), xml());
+        WholeFile.write(Files.createDirectories(folder).resolve("TEST-" + name + ".xml"), xml());
     }
 
     public String xml() {

@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.Minimized;
@@ -110,7 +111,7 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
             return List.of("it is in the corpus already: " + place.file());
         } else if (keep) {
             Files.createDirectories(corpus);
-            Files.copy(file, place.file());
+            WholeFile.write(place.file(), Files.readAllBytes(file));
             return List.of("kept as " + place.file() + ": commit it, so that each build replays it first");
         }
         String folder = Files.isDirectory(corpus) ? "" : "mkdir -p " + corpus + " && ";

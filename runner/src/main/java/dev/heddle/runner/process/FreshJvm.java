@@ -75,6 +75,7 @@ public class FreshJvm {
             List<String> command = command(flags, arguments);
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.environment().putAll(SecretStore.OPTIONS.environment());
+            builder.environment().put(ParentProcess.VARIABLE, Long.toString(ProcessHandle.current().pid()));
             Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
             running.add(process);
             try {

@@ -4,7 +4,7 @@ import static dev.heddle.harness.schedule.ApplicationCode.simpleName;
 
 import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.runner.UsageException;
@@ -42,7 +42,7 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
             CorpusPlace place = CorpusPlace.of(corpus, name(), text);
             if (!place.kept()) {
                 Files.createDirectories(corpus);
-                RunDirectory.writeWhole(place.file(), text);
+                WholeFile.write(place.file(), text);
             }
             return place.file();
         } catch (IOException e) {
@@ -67,7 +67,7 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         try {
             if (!Files.exists(place)) {
                 Files.createDirectories(place.getParent());
-                RunDirectory.writeWhole(place, source());
+                WholeFile.write(place, source());
             } else if (!Files.readString(place).contains("HeddleTest")) {
                 throw new UsageException(
                         place + " exists and is not a Heddle test; leave --out out, and copy the test");

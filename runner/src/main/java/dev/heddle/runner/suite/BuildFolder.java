@@ -61,7 +61,7 @@ record BuildFolder(Path path) {
                 all.sort(Comparator.comparing(TestVerdict::className));
                 new SuiteResults(share, all).write(path);
                 SuiteReports reports = new SuiteReports(all, path);
-                reports.writeMarkdown();
+                reports.writeMarkdown(false);
                 return "all results: " + reports.writePage();
             }));
         } catch (UsageException e) {

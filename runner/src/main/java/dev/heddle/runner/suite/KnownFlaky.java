@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.UsageException;
@@ -106,7 +106,7 @@ public record KnownFlaky(Path file, SortedMap<String, String> orders, boolean gr
             updated.forEach((name, order) -> text.append("\n").append(name).append("\n")
                     .append(order.indent(INDENT.length()).replaceAll("(?m)^ +$", "")));
             Files.createDirectories(file.toAbsolutePath().getParent());
-            RunDirectory.writeWhole(file, text.toString());
+            WholeFile.write(file, text.toString());
             return file + " lists " + Quantity.of(updated.size(), "flaky test") + " now; commit it";
         } catch (IOException e) {
             throw new UsageException("cannot write " + file + ": " + FileErrors.words(e), e);

@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestFramework;
@@ -10,15 +11,16 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
+import dev.heddle.runner.process.ParentProcess;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -176,11 +178,9 @@ final class PlainRun {
         Properties texts = new Properties();
         values.stringPropertyNames().forEach(name -> texts.put(name, values.getProperty(name, "")));
         // A test may end the JVM at any moment, which must not leave half a file.
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        try (OutputStream out = Files.newOutputStream(draft)) {
-            texts.store(out, null);
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        texts.store(content, null);
+        WholeFile.write(file, content.toByteArray());
     }
 
     private static Properties read(Path file) throws IOException {
@@ -193,6 +193,7 @@ final class PlainRun {
 
     /** @param arguments the class path, the folder of the files, the time limit, a class, and its selected tests */
     public static void main(String[] arguments) throws IOException, InterruptedException, ClassNotFoundException {
+        ParentProcess.onEnd(() -> Runtime.getRuntime().halt(ExitCode.INTERRUPTED));
         read(Path.of(arguments[1], PROPERTIES)).forEach(System.getProperties()::putIfAbsent);
         System.setProperty("java.class.path", arguments[0]);
         Duration limit = Duration.parse(arguments[2]);

@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
@@ -74,7 +74,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     }
 
     /** Writes the summary for a pull request, and returns its file. */
-    public Path writeMarkdown() throws IOException {
+    public Path writeMarkdown(boolean interrupted) throws IOException {
         StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
         neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
         List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
@@ -89,7 +89,10 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
         if (told.size() > MAX_EXPLAINED) {
             text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");
         }
-        return RunDirectory.writeWhole(Files.createDirectories(out).resolve("summary.md"), text.toString());
+        if (interrupted) {
+            text.append("\n**not covered**: the run was interrupted\n");
+        }
+        return WholeFile.write(Files.createDirectories(out).resolve("summary.md"), text.toString());
     }
 
     private long count(Kind outcome) {
@@ -103,7 +106,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
                         verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
                 .map(this::result).toList();
         SuitePage page = new SuitePage(summary(), verdicts.stream().noneMatch(TestVerdict::isFailure), results);
-        return RunDirectory.writeWhole(Files.createDirectories(out).resolve(SUMMARY), page.html());
+        return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page.html());
     }
 
     private SuitePage.Result result(TestVerdict verdict) {

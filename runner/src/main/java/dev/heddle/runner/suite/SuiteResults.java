@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
                 }
             }
         }
-        return RunDirectory.writeWhole(file(folder, share), text.toString());
+        return WholeFile.write(file(folder, share), text.toString());
     }
 
     /** Returns the file of a part in a folder. */

@@ -121,7 +121,7 @@ class WholeBuildTest {
     @Test
     void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new OrderPlan(1, null, 30, 1)).values());
-        String markdown = Files.readString(new SuiteReports(verdicts, folder).writeMarkdown());
+        String markdown = Files.readString(new SuiteReports(verdicts, folder).writeMarkdown(false));
 
         assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
         assertTrue(markdown.contains("the time was used up before 2 concurrent tests ran"), markdown);

@@ -10,6 +10,7 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.process.ParentProcess;
 import java.io.FilterOutputStream;
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -70,6 +71,7 @@ public final class Main {
         if (!interrupts.install(requested -> halt(environment, requested ? ExitCode.INTERRUPTED : ExitCode.REJECTED))) {
             return;
         }
+        ParentProcess.onEnd(() -> halt(environment, ExitCode.INTERRUPTED));
         int exit = run(environment, arguments);
         interrupts.finished();
         // After an interrupt, the shutdown hook waits for this thread and then halts the JVM.

@@ -8,9 +8,7 @@ import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.suite.SuiteReports;
 import dev.heddle.runner.suite.TestVerdict;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -39,10 +37,7 @@ final class SuiteConclusion {
         Path markdown = null;
         try {
             page = suite.writePage();
-            markdown = suite.writeMarkdown();
-            if (interrupted) {
-                Files.writeString(markdown, "\n**not covered**: the run was interrupted\n", StandardOpenOption.APPEND);
-            }
+            markdown = suite.writeMarkdown(interrupted);
             if (suite.exit() == ExitCode.VIOLATION) {
                 output.detail("all results: " + page);
             }

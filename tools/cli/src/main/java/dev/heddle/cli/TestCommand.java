@@ -162,7 +162,12 @@ final class TestCommand extends Subcommand {
         try {
             results.write(out);
         } catch (IOException e) {
-            throw new UsageException("cannot write the results to " + out + ": " + FileErrors.words(e), e);
+            String message = "cannot write the results to " + out + ": " + FileErrors.words(e);
+            if (results.verdicts().stream().noneMatch(TestVerdict::isFailure)) {
+                throw new UsageException(message, e);
+            }
+            // The run fails anyway, and its failures must reach the JSON and the exit code.
+            output().remark(message);
         }
     }
 
@@ -183,7 +188,7 @@ final class TestCommand extends Subcommand {
 
     private String replayCommand(Path file) {
         List<String> arguments = new ArrayList<>(List.of("test", "--schedule", file.toString()));
-        arguments.addAll(classPath.shortArguments(out.resolve("classpath")));
+        arguments.addAll(classPath.shortArguments(out));
         return Launch.replayCommand(file.toString(), arguments);
     }
 

@@ -1,7 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class TextFile {
             if (file.equals(Path.of(STANDARD_OUTPUT))) {
                 environment.out().print(text);
             } else {
-                RunDirectory.writeWhole(file, text);
+                WholeFile.write(file, text);
             }
         } catch (IOException e) {
             throw new UsageException(option + ": '" + name + "' cannot be written (" + FileErrors.to(Path.of(name), e)

@@ -151,6 +151,8 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
                 new ProcessBuilder(host.javaHome.resolve("bin").resolve("java").toString(), "@" + file);
         builder.environment().clear();
         builder.environment().putAll(host.environment);
+        // Heddle's JVM ends itself if Maven is killed.
+        builder.environment().put("HEDDLE_PARENT_PID", Long.toString(ProcessHandle.current().pid()));
         return builder.directory(host.folder.toFile());
     }
 

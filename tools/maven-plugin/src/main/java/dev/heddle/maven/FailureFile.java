@@ -1,11 +1,12 @@
 package dev.heddle.maven;
 
+import dev.heddle.harness.fuzz.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The failures of goal <code>fuzz</code> in one build, one per line, for goal <code>verify</code>.
@@ -29,7 +30,8 @@ record FailureFile(Path file, Map<Object, Object> build) {
         }
         if (!lines.isEmpty()) {
             Files.createDirectories(file.getParent());
-            Files.write(file, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            List<String> all = Stream.concat(lines().stream(), lines.stream()).toList();
+            WholeFile.write(file, String.join("\n", all) + "\n");
         }
     }
 

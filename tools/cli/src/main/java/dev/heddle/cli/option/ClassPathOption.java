@@ -1,6 +1,6 @@
 package dev.heddle.cli.option;
 
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
@@ -56,13 +56,15 @@ public final class ClassPathOption {
     }
 
     /** Like {@link #arguments}, but a long option is written to a file of arguments, which the result names. */
-    public List<String> shortArguments(Path file) {
+    public List<String> shortArguments(Path folder) {
         if (String.join(" ", given).length() <= SHORT_LENGTH) {
             return arguments();
         }
+        // Another run in the same folder may have another class path.
+        Path file = folder.resolve("classpath-" + Integer.toHexString(given.hashCode()));
         try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            RunDirectory.writeWhole(file, arguments().stream()
+            Files.createDirectories(folder);
+            WholeFile.write(file, arguments().stream()
                     .map(word -> '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
                     .collect(Collectors.joining()));
             return List.of("@" + file);

@@ -1,0 +1,32 @@
+package dev.heddle.runner.process;
+
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** Ends a child JVM whose parent was killed, and so could not end the child itself. */
+public final class ParentProcess {
+    /** The environment variable with the parent's process id. The Maven plugin sets it too. */
+    static final String VARIABLE = "HEDDLE_PARENT_PID";
+
+    private static final long POLL_NANOS = 500_000_000L;
+
+    private ParentProcess() {}
+
+    /** Kills the children of this JVM and runs an action once its parent has ended, if Heddle is the parent. */
+    public static void onEnd(Runnable halt) {
+        String pid = System.getenv(VARIABLE);
+        if (pid == null) {
+            return;
+        }
+        Thread watcher = new Thread(() -> {
+            Optional<ProcessHandle> parent = ProcessHandle.of(Long.parseLong(pid));
+            while (parent.filter(ProcessHandle::isAlive).isPresent()) {
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+            halt.run();
+        }, "heddle-parent");
+        watcher.setDaemon(true);
+        watcher.start();
+    }
+}
