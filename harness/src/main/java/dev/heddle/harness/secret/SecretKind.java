@@ -1,6 +1,8 @@
 package dev.heddle.harness.secret;
 
+import java.util.BitSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rules that tell from a key and its value whether the value is a secret. */
 enum SecretKind {
@@ -21,6 +23,10 @@ enum SecretKind {
 
     private static final SecretKind[] ALL = values();
 
+    /** The last two letters of all endings, by which most keys are ruled out at once. */
+    private static final BitSet LAST_LETTERS = Stream.of(ALL).flatMap(kind -> Stream.of(kind.endings))
+            .mapToInt(ending -> lastLetters(ending, ending.length())).collect(BitSet::new, BitSet::set, BitSet::or);
+
     private final Pattern secretValue;
 
     @SuppressWarnings("ImmutableEnumChecker") // The array is never changed.
@@ -34,6 +40,9 @@ enum SecretKind {
     /** Returns the kind of the key that ends before an index of a text, or null if the key is harmless. */
     static SecretKind ofKey(String text, int end) {
         int singular = end > 0 && Character.toLowerCase(text.charAt(end - 1)) == 's' ? end - 1 : end;
+        if (singular < 2 || !LAST_LETTERS.get(lastLetters(text, singular))) {
+            return null;
+        }
         for (SecretKind kind : ALL) {
             for (String ending : kind.endings) {
                 if (endsWith(text, singular, ending)) {
@@ -42,6 +51,11 @@ enum SecretKind {
             }
         }
         return null;
+    }
+
+    /** Returns the low five bits of two letters, which are the same in upper and lower case. */
+    private static int lastLetters(String text, int end) {
+        return text.charAt(end - 2) % 32 * 32 + text.charAt(end - 1) % 32;
     }
 
     /** Ignores case and punctuation, so that {@code API_KEY} ends with {@code apikey}. */
