@@ -20,7 +20,8 @@ record Parts(Form form, Object[] values) {
      * @param sorted true if the parts have no defined order
      * @param caches the parts that may hold values computed on first use
      */
-    record Form(String open, String separator, String close, List<String> labels, List<String> keys, boolean sorted, BitSet caches) {
+    record Form(String open, String separator, String close, List<String> labels, List<String> keys, boolean sorted,
+            BitSet caches) {
         Form(String open, String separator, String close) {
             this(open, separator, close, List.of(), List.of(), false, new BitSet());
         }

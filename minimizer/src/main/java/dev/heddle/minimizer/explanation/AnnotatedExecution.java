@@ -133,7 +133,8 @@ final class AnnotatedExecution implements StepListener {
 
     private void addOrigin(Note creation, World world) {
         Pending created = world.history().created().get(Integer.parseInt(creation.about()));
-        Integer sent = actions.remove("sends " + Secrets.mask(created.text()) + " to " + Sentences.name(created.receiver().name()));
+        Integer sent = actions
+                .remove("sends " + Secrets.mask(created.text()) + " to " + Sentences.name(created.receiver().name()));
         origins.put(created.toEvent(), new Creation(sent == null ? size() : sent, creation.site(),
                 created instanceof Timer ? Long.parseLong(creation.text()) : 0, created));
     }

@@ -149,7 +149,8 @@ final class PlainRun {
 
     /** Describes a JVM that has left no results. The tests are to blame only if they have begun. */
     private Map<String, Result> withoutResults(boolean begun, String what, String output) {
-        List<String> lines = Stream.concat(Stream.of(what), Secrets.mask(output).lines().limit(SHOWN_OUTPUT_LINES)).toList();
+        List<String> lines =
+                Stream.concat(Stream.of(what), Secrets.mask(output).lines().limit(SHOWN_OUTPUT_LINES)).toList();
         return new TreeMap<>(begun && !killed
                 ? Map.of(TestProgress.FIXTURE, new Result(TestResult.Status.FAILED, lines))
                 : Map.of(NOT_RUN, new Result(TestResult.Status.SKIPPED, lines)));
