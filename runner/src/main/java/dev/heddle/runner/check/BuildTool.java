@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** The build tool of the project in the working folder. */
 public enum BuildTool {
@@ -20,14 +21,18 @@ public enum BuildTool {
 
     public static BuildTool present() {
         // A project of Gradle need not have a build file of its own, and may have a POM too.
-        if (System.getProperty("org.gradle.test.worker") != null) {
-            return GRADLE;
-        } else if (Files.exists(Path.of("pom.xml"))) {
+        return System.getProperty("org.gradle.test.worker") != null ? GRADLE : in(Path.of(""));
+    }
+
+    /** Returns the tool whose build file is in a folder. */
+    public static BuildTool in(Path folder) {
+        if (Files.exists(folder.resolve("pom.xml"))) {
             return MAVEN;
-        } else if (Files.exists(Path.of("build.gradle")) || Files.exists(Path.of("build.gradle.kts"))) {
+        } else if (Stream.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
+                .map(folder::resolve).anyMatch(Files::exists)) {
             return GRADLE;
         }
-        return Files.exists(Path.of("build.sbt")) ? SBT : OTHER;
+        return Files.exists(folder.resolve("build.sbt")) ? SBT : OTHER;
     }
 
     /** Returns the folder for generated files. */

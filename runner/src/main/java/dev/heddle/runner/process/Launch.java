@@ -64,7 +64,8 @@ public final class Launch {
                 : "./heddle";
     }
 
-    private static String quoted(String word) {
+    /** Quotes a word for a shell, if that is needed. */
+    public static String quoted(String word) {
         return word.matches("[A-Za-z0-9_./:=,+@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

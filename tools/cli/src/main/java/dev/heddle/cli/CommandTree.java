@@ -23,10 +23,20 @@ import picocli.CommandLine.Spec;
         usageHelpWidth = 100)
 final class CommandTree implements Runnable {
     private static final String COMPLETION = "completion";
+    private static final String[] EXAMPLES = {
+        "Examples:",
+        "  heddle fuzz raft --bug raft-45",
+        "      Find and explain a bug in the bundled Raft.",
+        "  heddle test --classpath 'target/test-classes:target/classes:lib/*'",
+        "      Run your existing tests in many orders, and explain the flaky ones.",
+        "  heddle init",
+        "      Write a first scenario for the application in this folder.",
+        ""};
     /** The subcommands by their names, in the order of the help. */
     private static final Map<String, Supplier<Object>> COMMANDS = new LinkedHashMap<>();
 
     static {
+        COMMANDS.put("init", () -> Output.withOptions(new InitCommand()));
         COMMANDS.put("fuzz", () -> Output.withOptions(new FuzzCommand()));
         COMMANDS.put("test", () -> Output.withOptions(new TestCommand()));
         COMMANDS.put("merge", () -> Output.withOptions(new MergeCommand()));
@@ -60,6 +70,8 @@ final class CommandTree implements Runnable {
         } else {
             addAll(root);
         }
+        // The subcommands would inherit a header that is set before they are added.
+        root.getCommandSpec().usageMessage().header(EXAMPLES);
         ErrorReporter errors = new ErrorReporter(output);
         return root.setOut(new PrintWriter(environment.out(), true))
                 .setErr(new PrintWriter(environment.err(), true))

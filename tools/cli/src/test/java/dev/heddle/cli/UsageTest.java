@@ -25,8 +25,8 @@ class UsageTest {
         "minimize                             | missing required parameter",
         "minimize no.schedule                 | there is no file 'no.schedule'",
         "minimize no.schedule --time soon     | --time",
-        "''                                   | missing command; use one of fuzz, test, merge, replay, minimize,"
-                + " debug, report, export, audit, list",
+        "''                                   | missing command; use one of init, fuzz, test, merge, replay,"
+                + " minimize, debug, report, export, audit, list",
         "fuzz                                 | missing required parameter: 'TARGET'",
         "fuzz toi                             | unknown target 'toi'; did you mean toy?",
         "fuzz com.example.Mine                | say where it is with --classpath JARS",
@@ -146,6 +146,13 @@ class UsageTest {
         CliRun version = CliRun.toy("--version");
         assertEquals(ExitCode.OK, version.exit());
         assertTrue(version.out().matches("(?s)Heddle .*\nJDK .*\nAkka .*\n"), version.out());
+    }
+
+    @Test
+    void onlyTheGeneralHelpBeginsWithThreeExamples() {
+        String help = CliRun.toy("--help").out();
+        assertTrue(help.matches("Examples:\n(  heddle .*\n.*\n){3}\nUsage: (?s).*"), help);
+        assertTrue(CliRun.toy("init", "--help").out().startsWith("Usage: heddle init"));
     }
 
     @Test

@@ -1,0 +1,101 @@
+package dev.heddle.cli.init;
+
+import static dev.heddle.runner.process.Launch.quoted;
+
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.Launch;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A scenario for the main method of a project, and the commands that run it.
+ *
+ * <p>The scenario lies outside of the build's source folders, so the build needs no dependency on Heddle. It guesses no
+ * commands and no properties, because a wrong guess would be a false alarm.
+ *
+ * @param files the texts of the files to write, by their paths in the project
+ * @param commands lines for a shell in the folder of the project
+ */
+public record FirstScenario(Map<Path, String> files, List<String> commands) {
+    private static final String TEMPLATE = """
+            import dev.heddle.api.*;
+            import java.time.Duration;
+
+            /**
+             * Starts %1$s, crashes it and starts it again. In each execution, Heddle checks that no exception
+             * leaves a thread or an actor, and that there is no deadlock and no data race.
+             */
+            public class %1$sScenario {
+                public static Scenario scenario() {
+                    String[] arguments = {};
+                    // For a cluster: Scenario.processes(3, () -> %1$s.main(arguments)), and Fault.PARTITION below.
+                    return Scenario.processes(Scenario.process("app", %1$s::main, arguments))
+                            // Next, say what clients send: an HTTP request, or a message for the guardian actor.
+                            // .clientsSend(rng -> "GET /orders/" + rng.between(1, 3))
+                            // Then say what must hold.
+                            // .check(Property.answersEachCommand(Duration.ofMinutes(1)))
+                            // .never("server-error", s -> s.answers(HttpAnswer.class).stream()
+                            //         .anyMatch(answer -> answer.status() == 500))
+                            .tolerates(Fault.CRASH);
+                }
+            }
+            """;
+
+    /**
+     * Reads a project, and writes nothing.
+     *
+     * @param wanted the name of the main class or an end of that name, or null for the project's only main class
+     * @throws UsageException if the folder has no build file, or not exactly one such class
+     */
+    public static FirstScenario of(Path project, String wanted) throws IOException {
+        ProjectBuild build = ProjectBuild.in(project);
+        MainClass main = choose(MainClass.find(project, Path.of("")), wanted);
+        String name = main.name() + "Scenario";
+        Path source = main.module().resolve("src/heddle").resolve(name.replace('.', '/') + ".java");
+        Map<Path, String> files = new TreeMap<>(build.files());
+        files.put(source, (main.packageName().isEmpty() ? "" : "package " + main.packageName() + ";\n\n")
+                + TEMPLATE.formatted(main.simpleName()));
+
+        Path out = build.tool().output().resolve("heddle");
+        Path classes = out.resolve("classes");
+        List<String> commands = new ArrayList<>(build.commands(main.module()));
+        commands.add("javac -proc:none -d " + classes + " -cp \"$APP\":" + quoted(api()) + " "
+                + quoted(source.toString()));
+        commands.add(Launch.commandLine(List.of("fuzz", name, "--out", out.toString()))
+                + " --classpath \"" + classes + ":$APP\"");
+        return new FirstScenario(files, commands);
+    }
+
+    private static MainClass choose(List<MainClass> all, String wanted) {
+        if (all.isEmpty()) {
+            throw new UsageException("no top-level class of Java or Scala below src/main has a main method; to check a"
+                    + " library, run its tests (see " + Launch.commandLine(List.of("test", "--help")) + ")");
+        }
+        List<MainClass> named =
+                all.stream().filter(main -> wanted == null || ("." + main.name()).endsWith("." + wanted)).toList();
+        if (named.isEmpty()) {
+            throw new UsageException("unknown main class '" + wanted + "' (known classes: " + names(all) + ")");
+        } else if (named.size() > 1) {
+            throw new UsageException("there are several main classes: " + names(named) + "; run init in the folder of"
+                    + " one module, or name a class: " + Launch.commandLine(List.of("init", named.get(0).name())));
+        }
+        return named.get(0);
+    }
+
+    private static String names(List<MainClass> classes) {
+        return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the class path against which scenarios are compiled. The jars of the API lie beside heddle.jar. */
+    private static String api() {
+        return Launch.classPath().stream()
+                .map(entry -> entry.endsWith("heddle.jar") ? entry.resolveSibling("*") : entry)
+                .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.heddle.cli.init;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A top-level class or object with a main method. It is found in the sources, so the project need not be built.
+ *
+ * @param module the folder that contains its {@code src}, relative to the project
+ * @param packageName empty for the unnamed package
+ */
+record MainClass(Path module, String packageName, String simpleName) {
+    private static final Pattern NOT_A_MODULE = Pattern.compile("\\..*|src|target|build|buildSrc|node_modules");
+    private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
+            "(?s)//[^\n]*|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'");
+    private static final Pattern TOKEN = Pattern.compile("""
+              (?<open>\\{) | (?<close>})
+            | ^package \\s+ (?!object\\s) (?<package>[\\w.]+)
+            | (?<![\\w.]) (?:class|interface|enum|record) \\s+ (?<type>\\w+)
+            | ^(?:\\S+\\h+)? object \\s+ (?<object>\\w+)
+            | ^@main \\s+ def \\s+ (?<function>\\w+)
+            | \\b(?<javaMain>static) [\\w\\s]+ void \\s+ main \\s* \\( \\s* (?:final\\s+)? String [\\w\\s]* [\\[.]
+            | \\b(?<scalaMain>def) \\s+ main \\s* \\( \\s* \\w+ \\s* : \\s* Array
+            | \\b(?:extends|with) \\s+ (?<app>App|IOApp|ZIOAppDefault) \\b
+            """, Pattern.COMMENTS | Pattern.MULTILINE | Pattern.UNICODE_CHARACTER_CLASS);
+
+    String name() {
+        return packageName.isEmpty() ? simpleName : packageName + "." + simpleName;
+    }
+
+    /** Returns the main classes of a module and of the modules below it, in the order of their paths. */
+    static List<MainClass> find(Path project, Path module) throws IOException {
+        List<MainClass> found = new ArrayList<>();
+        Path sources = project.resolve(module).resolve("src/main");
+        try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
+            for (Path file : files.filter(path -> path.toString().matches(".*\\.(java|scala)")).sorted().toList()) {
+                // Unlike readString, this accepts a comment in another encoding.
+                found.addAll(parse(module, new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+            }
+        }
+        try (Stream<Path> children = Files.list(project.resolve(module))) {
+            for (Path child : children.filter(MainClass::mayBeModule).sorted().toList()) {
+                found.addAll(find(project, module.resolve(child.getFileName())));
+            }
+        }
+        return found;
+    }
+
+    private static boolean mayBeModule(Path path) {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(path)
+                && !NOT_A_MODULE.matcher(path.getFileName().toString()).matches();
+    }
+
+    /** Returns the main classes of a file of Java or Scala. */
+    static List<MainClass> parse(Path module, String source) {
+        List<String> packages = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        String type = null;
+        String object = null;
+        int depth = 0;
+        String code = COMMENT_OR_LITERAL.matcher(source).replaceAll("");
+        for (Matcher token = TOKEN.matcher(code); token.find();) {
+            if (token.group("open") != null) {
+                depth++;
+            } else if (token.group("close") != null) {
+                depth--;
+                object = depth == 0 ? null : object;
+            } else if (token.group("package") != null) {
+                packages.add(token.group("package"));
+            } else if (depth == 0 && token.group("type") != null) {
+                type = token.group("type");
+            } else if (depth == 0 && token.group("object") != null) {
+                object = token.group("object");
+            } else if (token.group("function") != null) {
+                names.add(token.group("function"));
+            } else if (depth == 1 && token.group("javaMain") != null) {
+                names.add(type);
+            } else if (depth <= 1 && token.group("scalaMain") != null || depth == 0 && token.group("app") != null) {
+                names.add(object);
+            }
+        }
+        return names.stream().filter(name -> name != null).distinct()
+                .map(name -> new MainClass(module, String.join(".", packages), name)).toList();
+    }
+}
