@@ -453,6 +453,14 @@
         <module>checks/cluster-defects</module>
       </modules>
     </profile>
+    <!-- The Gradle plugin, which needs a large download. -->
+    <profile>
+      <id>gradle</id>
+      <modules>
+        <module>tools/gradle-plugin</module>
+        <module>tools/gradle-marker</module>
+      </modules>
+    </profile>
     <!-- Static analysis of the main code: mvn clean package -Plint -Dmaven.test.skip -->
     <profile>
       <id>lint</id>

@@ -2,8 +2,8 @@ name := "orders"
 scalaVersion := "2.13.16"
 crossScalaVersions := Seq("2.13.16", "3.3.5")
 
-// Until Heddle is published, resolve it from the directory that .ci/scala deploys it to.
-resolvers += "Heddle" at (baseDirectory.value / "../../target/repository").toURI.toString
+// Until Heddle is published, resolve it from the folder that docs/scala.md describes.
+resolvers += "Heddle" at "file:///path/to/repository"
 
 libraryDependencies ++= Seq(
   "com.typesafe.akka" %% "akka-actor" % "2.6.21",

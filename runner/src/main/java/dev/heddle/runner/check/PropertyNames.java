@@ -15,7 +15,7 @@ public final class PropertyNames {
     /** The known names, including the Maven plugin's {@code schedules}, which looks like a typo. */
     private static final List<String> NAMES = List.of(
             "seed", "executions", "time", "minimizeTime", "jobs", "faults", "latency", "beginsAt", "schedule",
-            "schedules", "test", "share", "writeKnownFlaky");
+            "schedules", "test", "testCommand", "share", "writeKnownFlaky");
     /** The scenario-specific settings, which cannot be overridden globally. */
     private static final List<String> FIXED =
             List.of("nodes", "network", "timing", "bugs", "options", "invariants", "strategy", "corpus");
@@ -42,7 +42,7 @@ public final class PropertyNames {
     }
 
     /** Rejects likely typos. Ignores other unknown names, which may belong to the Maven plugin or the user. */
-    static void requireKnown(Set<String> properties, Set<String> variables) {
+    public static void requireKnown(Set<String> properties, Set<String> variables) {
         properties.forEach(given -> intended(given).ifPresent(near -> {
             throw new UsageException("unknown property -D" + given + "; did you mean -D" + near + "?");
         }));

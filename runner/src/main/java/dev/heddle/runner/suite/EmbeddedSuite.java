@@ -11,6 +11,7 @@ import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.check.Verdict;
+import dev.heddle.runner.process.Launch;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -31,7 +32,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>The properties {@code heddle.executions}, {@code time}, {@code seed}, {@code beginsAt}, {@code jobs},
  * {@code share}, {@code writeKnownFlaky} and {@code schedule}, or their environment variables, have the meaning of the
- * options of {@code heddle test}.
+ * options of {@code heddle test}. A build that runs Heddle in a task of its own sets {@code heddle.testCommand} to the
+ * command that runs the class {@code %s} in that task.
  */
 public final class EmbeddedSuite {
     /**
@@ -174,6 +176,7 @@ public final class EmbeddedSuite {
     }
 
     private static SuiteOptions options(Class<?> type, int executions, Settings settings) {
+        PropertyNames.requireKnown(System.getProperties().stringPropertyNames(), System.getenv().keySet());
         long seed = settings.get("seed")
                 .map(text -> text.equals("fresh") ? Choices.freshSeed() : PropertyNames.number("heddle.seed", text))
                 .orElse(1L);
@@ -188,11 +191,17 @@ public final class EmbeddedSuite {
         KnownFlaky known = only.isPresent() ? KnownFlaky.NONE
                 : KnownFlaky.read(corpus,
                         settings.get("writeKnownFlaky").filter(on -> !on.equals("false")).isPresent());
-        BuildTool tool = BuildTool.present();
         return new SuiteOptions(TestClasses.of(type), plan,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
-                BuildFolder.present().path(),
-                file -> tool.replay(file.getParent().getFileName().toString(), "*", file));
+                BuildFolder.present().path(), file -> replayCommand(file, settings));
+    }
+
+    private static String replayCommand(Path schedule, Settings settings) {
+        String testClass = schedule.getParent().getFileName().toString();
+        return settings.get("testCommand")
+                .map(command -> "HEDDLE_SCHEDULE=" + Launch.quoted(schedule.toString()) + " "
+                        + command.replace("%s", testClass))
+                .orElseGet(() -> BuildTool.present().replay(testClass, "*", schedule));
     }
 
     /** @param properties returns the value of a property, or null */

@@ -1,0 +1,94 @@
+package dev.heddle.gradle;
+
+import java.io.File;
+import java.util.List;
+import java.util.ResourceBundle;
+import org.gradle.api.GradleException;
+import org.gradle.api.Plugin;
+import org.gradle.api.Project;
+import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.dsl.DependencyHandler;
+import org.gradle.api.tasks.TaskProvider;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.api.tasks.testing.junit.JUnitOptions;
+import org.gradle.api.tasks.testing.logging.TestExceptionFormat;
+import org.gradle.api.tasks.testing.logging.TestLogEvent;
+import org.gradle.api.tasks.testing.logging.TestLogging;
+import org.gradle.testing.jacoco.plugins.JacocoTaskExtension;
+
+/** The plugin {@code dev.heddle}. Its task {@code heddleTest} runs the tests of the task {@code test} in Heddle. */
+public final class HeddleGradlePlugin implements Plugin<Project> {
+    private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.heddle.gradle.versions");
+    private static final int OLDEST_JAVA = 17;
+
+    /** Called by Gradle. */
+    public HeddleGradlePlugin() {}
+
+    @Override
+    public void apply(Project project) {
+        project.getPluginManager().withPlugin("java", java -> {
+            TaskProvider<Test> heddleTest = project.getTasks().register("heddleTest", Test.class, task -> {
+                task.setGroup("verification");
+                task.setDescription("Runs the tests in many orders, and explains those that are flaky.");
+            });
+            // The build script may configure the two tasks in any order.
+            project.afterEvaluate(evaluated -> heddleTest.configure(task -> configure(project, task)));
+        });
+    }
+
+    private static void configure(Project project, Test task) {
+        Test test = project.getTasks().named("test", Test.class).get();
+        new InheritedSettings(test, task).apply();
+        // Heddle's jars come last and are resolved separately, so that the project keeps its versions of all libraries.
+        task.setClasspath(test.getClasspath().plus(libraries(project, test)));
+        task.getModularity().getInferModulePath().set(false);
+        task.systemProperties(project.getProviders().systemPropertiesPrefixedBy("heddle.").get());
+        task.systemProperty("heddle.test", "true");
+        String gradle = new File(project.getRootDir(), "gradlew").exists() ? "./gradlew" : "gradle";
+        task.systemProperty("heddle.testCommand", gradle + " " + task.getPath() + " --tests '%s'");
+        // The result also depends on saved schedules, fresh seeds and time budgets.
+        task.getOutputs().upToDateWhen(any -> false);
+        prepareJvm(task);
+        showStories(task.getTestLogging());
+    }
+
+    private static Configuration libraries(Project project, Test test) {
+        DependencyHandler dependencies = project.getDependencies();
+        Configuration libraries = project.getConfigurations().detachedConfiguration(
+                dependencies.create("dev.heddle:heddle-akka:" + VERSIONS.getString("heddle")),
+                dependencies.create("dev.heddle:heddle-pekko:" + VERSIONS.getString("heddle")));
+        if (test.getOptions() instanceof JUnitOptions) {
+            libraries.getDependencies().addAll(List.of(
+                    dependencies.platform("org.junit:junit-bom:" + VERSIONS.getString("junit")),
+                    dependencies.create("org.junit.platform:junit-platform-launcher"),
+                    dependencies.create("org.junit.vintage:junit-vintage-engine")));
+        }
+        return libraries;
+    }
+
+    private static void prepareJvm(Test task) {
+        // One JVM uses all cores, and gives each class fresh static fields.
+        task.setMaxParallelForks(1);
+        task.jvmArgs("-XX:+EnableDynamicAgentLoading", "-XX:-OmitStackTraceInFastThrow");
+        if (task.getMaxHeapSize() == null) {
+            // Gradle's 512 MB are meant for one copy of the classes under test, but each worker has its own.
+            task.setMaxHeapSize("2g");
+        }
+        if (task.getExtensions().findByName("jacoco") instanceof JacocoTaskExtension coverage) {
+            coverage.setEnabled(false);
+        }
+        task.doFirst(running -> {
+            int java = ((Test) running).getJavaLauncher().get().getMetadata().getLanguageVersion().asInt();
+            if (java < OLDEST_JAVA) {
+                throw new GradleException("Heddle needs Java " + OLDEST_JAVA + " or newer, but the tests run on Java "
+                        + java + "; set the javaLauncher of heddleTest");
+            }
+        });
+    }
+
+    /** Shows the messages of failures, which contain the stories, and Heddle's progress and summary. */
+    private static void showStories(TestLogging logging) {
+        logging.setExceptionFormat(TestExceptionFormat.FULL);
+        logging.getEvents().addAll(List.of(TestLogEvent.FAILED, TestLogEvent.STANDARD_ERROR));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.heddle.gradle;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.gradle.api.GradleException;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.api.tasks.testing.junit.JUnitOptions;
+import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
+
+/**
+ * The settings that one test task takes from another. Values that the build has given to the inheriting task have
+ * precedence, and exclusions add up.
+ */
+record InheritedSettings(Test from, Test to) {
+    private static final String MANAGED_PROPERTY =
+            "-D(file\\.encoding|user\\.(language|country|variant)|java\\.io\\.tmpdir)(=.*)?";
+
+    void apply() {
+        to.dependsOn(from.getDependsOn());
+        to.setTestClassesDirs(from.getTestClassesDirs());
+        inheritJvm();
+        inheritArguments();
+        inheritEnvironment();
+        inheritIfEmpty(from.getIncludes(), to.getIncludes());
+        to.exclude(from.getExcludes());
+        inheritIfEmpty(from.getFilter().getIncludePatterns(), to.getFilter().getIncludePatterns());
+        from.getFilter().getExcludePatterns().forEach(to.getFilter()::excludeTestsMatching);
+        if (!from.getFilter().isFailOnNoMatchingTests()) {
+            to.getFilter().setFailOnNoMatchingTests(false);
+        }
+        to.useJUnitPlatform(this::inheritTags);
+    }
+
+    private void inheritJvm() {
+        to.getJavaLauncher().convention(from.getJavaLauncher());
+        // Gradle keeps the encoding, the locale and the temporary folder apart from the other system properties.
+        from.getAllJvmArgs().stream().filter(argument -> argument.matches(MANAGED_PROPERTY))
+                .map(argument -> argument.substring("-D".length()).split("=", 2))
+                .forEach(property -> to.systemProperty(property[0], property.length > 1 ? property[1] : ""));
+        to.setEnableAssertions(from.getEnableAssertions() && to.getEnableAssertions());
+        if (to.getMaxHeapSize() == null) {
+            to.setMaxHeapSize(from.getMaxHeapSize());
+        }
+        if (to.getWorkingDir().equals(to.getProject().getProjectDir())) {
+            to.setWorkingDir(from.getWorkingDir());
+        }
+    }
+
+    /** Leaves out the arguments that the build gives to all test tasks, because an agent must not start twice. */
+    private void inheritArguments() {
+        List<String> arguments = new ArrayList<>(Objects.requireNonNullElse(from.getJvmArgs(), List.of()));
+        List<String> own = Objects.requireNonNullElse(to.getJvmArgs(), List.of());
+        if (Collections.indexOfSubList(own, arguments) < 0) {
+            arguments.addAll(Collections.indexOfSubList(arguments, own) < 0 ? own : List.of());
+            to.setJvmArgs(arguments);
+        }
+        List<?> present = to.getJvmArgumentProviders().stream().map(Object::getClass).toList();
+        from.getJvmArgumentProviders().stream().filter(provider -> !present.contains(provider.getClass()))
+                .forEach(to.getJvmArgumentProviders()::add);
+        from.getSystemProperties().forEach(to.getSystemProperties()::putIfAbsent);
+    }
+
+    private void inheritEnvironment() {
+        // Reading all variables tells the configuration cache that the task depends on them.
+        Map<String, String> ofGradle = new TreeMap<>(System.getenv());
+        from.getEnvironment().forEach((name, value) -> {
+            if (Objects.equals(to.getEnvironment().get(name), ofGradle.get(name))) {
+                to.environment(name, value);
+            }
+        });
+    }
+
+    private void inheritTags(JUnitPlatformOptions own) {
+        if (from.getOptions() instanceof JUnitPlatformOptions platform) {
+            inheritIfEmpty(platform.getIncludeTags(), own.getIncludeTags());
+            own.getExcludeTags().addAll(platform.getExcludeTags());
+        } else if (from.getOptions() instanceof JUnitOptions junit4) {
+            // JUnit's vintage engine presents each category as a tag.
+            inheritIfEmpty(junit4.getIncludeCategories(), own.getIncludeTags());
+            own.getExcludeTags().addAll(junit4.getExcludeCategories());
+        } else {
+            to.doFirst(running -> {
+                throw new GradleException("heddleTest needs useJUnitPlatform() or useJUnit() in the task test;"
+                        + " for TestNG, use the command heddle test");
+            });
+        }
+        if (!own.getIncludeEngines().isEmpty()) {
+            own.includeEngines("heddle");
+        }
+    }
+
+    private static void inheritIfEmpty(Set<String> inherited, Set<String> own) {
+        if (own.isEmpty()) {
+            own.addAll(inherited);
+        }
+    }
+}
