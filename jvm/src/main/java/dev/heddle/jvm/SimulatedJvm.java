@@ -103,6 +103,13 @@ public final class SimulatedJvm {
         return carrier == null ? code.get() : carrier.outside(code);
     }
 
+    /** Refuses a call if the calling thread is in a simulation. */
+    public static void requireOutside(String what, String remedy) {
+        if (JdkRewriter.isInstalled() && Carrier.current() != null) {
+            throw Carrier.refusal(what, remedy);
+        }
+    }
+
     /** Runs code without a result {@link #outside} of any simulation. */
     public static void runOutside(Runnable code) {
         outside(() -> {

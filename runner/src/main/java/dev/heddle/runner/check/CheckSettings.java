@@ -17,6 +17,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.secret.SecretStore;
 import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.ResolvedTarget;
@@ -238,6 +239,7 @@ public final class CheckSettings implements Check {
      * @param caller a class whose loader finds the application
      */
     public List<TestCase> cases(ScenarioName scenario, Class<?> caller, Verdict verdict) {
+        SimulatedJvm.requireOutside("searches a scenario", "simulations cannot be nested, so run it as a plain test");
         LoadedScenario loaded = new LoadedScenario(scenario.id(), caller);
         Corpus schedules = new Corpus(corpus, scenario::isNamedBy);
         List<TestCase> cases = new ArrayList<>();

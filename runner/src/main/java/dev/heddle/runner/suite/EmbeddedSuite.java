@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -148,7 +149,7 @@ public final class EmbeddedSuite {
             return List.of();
         }
         Class<?> first = classes.keySet().iterator().next();
-        SuiteOptions options = options(first, executions, settings);
+        SuiteOptions options = options(classes.keySet(), executions, settings);
         List<TestSelection> selected = classes.keySet().stream().filter(settings::isInShare)
                 .map(type -> new TestSelection(type.getName(), classes.get(type))).toList();
         Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
@@ -175,7 +176,7 @@ public final class EmbeddedSuite {
         return error;
     }
 
-    private static SuiteOptions options(Class<?> type, int executions, Settings settings) {
+    private static SuiteOptions options(Set<Class<?>> classes, int executions, Settings settings) {
         PropertyNames.requireKnown(System.getProperties().stringPropertyNames(), System.getenv().keySet());
         long seed = settings.get("seed")
                 .map(text -> text.equals("fresh") ? Choices.freshSeed() : PropertyNames.number("heddle.seed", text))
@@ -191,13 +192,16 @@ public final class EmbeddedSuite {
         KnownFlaky known = only.isPresent() ? KnownFlaky.NONE
                 : KnownFlaky.read(corpus,
                         settings.get("writeKnownFlaky").filter(on -> !on.equals("false")).isPresent());
-        return new SuiteOptions(TestClasses.of(type), plan,
+        return new SuiteOptions(TestClasses.of(classes.iterator().next()), plan,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
-                BuildFolder.present().path(), file -> replayCommand(file, settings));
+                BuildFolder.present().path(), file -> replayCommand(file, classes, settings));
     }
 
-    private static String replayCommand(Path schedule, Settings settings) {
-        String testClass = schedule.getParent().getFileName().toString();
+    private static String replayCommand(Path schedule, Set<Class<?>> classes, Settings settings) {
+        // Build tools select a nested class by its binary name, but the name of its folder has only dots.
+        String folder = schedule.getParent().getFileName().toString();
+        String testClass = classes.stream().map(Class::getName).filter(name -> name.replace('$', '.').equals(folder))
+                .findFirst().orElse(folder);
         return settings.get("testCommand")
                 .map(command -> "HEDDLE_SCHEDULE=" + Launch.quoted(schedule.toString()) + " "
                         + command.replace("%s", testClass))

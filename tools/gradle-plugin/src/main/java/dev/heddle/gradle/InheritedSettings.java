@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.gradle.api.GradleException;
 import org.gradle.api.tasks.testing.Test;
 import org.gradle.api.tasks.testing.junit.JUnitOptions;
@@ -66,8 +65,8 @@ record InheritedSettings(Test from, Test to) {
     }
 
     private void inheritEnvironment() {
-        // Reading all variables tells the configuration cache that the task depends on them.
-        Map<String, String> ofGradle = new TreeMap<>(System.getenv());
+        // The task keeps a copy of all variables. Unlike System.getenv, this also renews a cached copy for a new one.
+        Map<String, String> ofGradle = to.getProject().getProviders().environmentVariablesPrefixedBy("").get();
         from.getEnvironment().forEach((name, value) -> {
             if (Objects.equals(to.getEnvironment().get(name), ofGradle.get(name))) {
                 to.environment(name, value);
