@@ -63,6 +63,14 @@ class InitCommandTest {
         assertEquals("sbt web/compile", FirstScenario.of(project, "B").commands().get(0));
     }
 
+    @Test
+    void gradleFindsItsScriptFromAModule() throws IOException {
+        write("settings.gradle", "");
+        write("my app/src/main/scala/A.scala", "object A extends App");
+        assertEquals("APP=$(gradle -q -p 'my app' -I ../src/heddle/class-path.gradle printClassPath | tail -n 1)",
+                FirstScenario.of(project, null).commands().get(0));
+    }
+
     private void assertRefused(String main, String reason) {
         String message = assertThrows(UsageException.class, () -> FirstScenario.of(project, main)).getMessage();
         assertTrue(message.startsWith(reason), message);

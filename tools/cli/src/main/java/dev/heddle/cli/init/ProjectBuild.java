@@ -53,8 +53,9 @@ record ProjectBuild(Path project, BuildTool tool) {
                             + " dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/class-path",
                     "APP=" + target + "/classes:$(cat " + target + "/class-path)");
         } else if (tool == BuildTool.GRADLE) {
+            // Gradle resolves the script's path from the folder of the module.
             return List.of("APP=$(" + program("gradlew", "gradle") + " -q" + (root ? "" : " -p " + folder) + " -I "
-                    + GRADLE_FILE + " printClassPath | tail -n 1)");
+                    + module.relativize(GRADLE_FILE) + " printClassPath | tail -n 1)");
         }
         String scope = root ? "" : sbtProject(module) + "/";
         // The first command shows errors of the compiler, which sbt prints to standard output.
