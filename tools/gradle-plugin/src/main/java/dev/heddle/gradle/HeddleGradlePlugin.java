@@ -8,6 +8,7 @@ import org.gradle.api.Plugin;
 import org.gradle.api.Project;
 import org.gradle.api.artifacts.Configuration;
 import org.gradle.api.artifacts.dsl.DependencyHandler;
+import org.gradle.api.file.FileCollection;
 import org.gradle.api.tasks.TaskProvider;
 import org.gradle.api.tasks.testing.Test;
 import org.gradle.api.tasks.testing.junit.JUnitOptions;
@@ -39,8 +40,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
     private static void configure(Project project, Test task) {
         Test test = project.getTasks().named("test", Test.class).get();
         new InheritedSettings(test, task).apply();
-        // Heddle's jars come last and are resolved separately, so that the project keeps its versions of all libraries.
-        task.setClasspath(test.getClasspath().plus(libraries(project, test)));
+        task.setClasspath(withMissing(test.getClasspath(), libraries(project, test)));
         task.getModularity().getInferModulePath().set(false);
         task.systemProperties(project.getProviders().systemPropertiesPrefixedBy("heddle.").get());
         task.systemProperty("heddle.test", "true");
@@ -50,6 +50,16 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         task.getOutputs().upToDateWhen(any -> false);
         prepareJvm(task);
         showStories(task.getTestLogging());
+    }
+
+    /** Appends only the libraries that a class path lacks, so that the tests see only the project's own versions. */
+    private static FileCollection withMissing(FileCollection classPath, FileCollection libraries) {
+        return classPath.plus(libraries.filter(
+                jar -> classPath.getFiles().stream().noneMatch(own -> artifactId(own).equals(artifactId(jar)))));
+    }
+
+    private static String artifactId(File jar) {
+        return jar.getName().replaceFirst("-\\d.*\\.jar", "");
     }
 
     private static Configuration libraries(Project project, Test test) {
