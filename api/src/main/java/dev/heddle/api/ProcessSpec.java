@@ -53,6 +53,7 @@ public final class ProcessSpec implements NodeSpec<Object> {
      * Lets the process begin with an old version, which gets the same arguments, properties and environment; see
      * {@link Scenario#upgradesFrom}.
      */
+    @Experimental
     public ProcessSpec upgradedFrom(Program old) {
         return with(copy -> copy.old = Objects.requireNonNull(old, "old"));
     }

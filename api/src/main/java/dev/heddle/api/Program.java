@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param mainClass the full name of the class with the {@code main} method
  * @param classPath the folders and jars
  */
+@Experimental
 public record Program(String mainClass, List<Path> classPath) {
     public Program {
         Objects.requireNonNull(mainClass, "mainClass");

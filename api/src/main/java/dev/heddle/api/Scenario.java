@@ -112,6 +112,7 @@ public final class Scenario {
     }
 
     /** Describes a process of the application that has a class path of its own. */
+    @Experimental
     public static ProcessSpec process(String name, Program program, String... arguments) {
         return new ProcessSpec(name, arguments)
                 .with(settings -> settings.program = Objects.requireNonNull(program, "program"));
@@ -121,6 +122,7 @@ public final class Scenario {
      * Describes a process that is infrastructure, such as ZooKeeper. It gets few faults and no preemptions, and stories
      * leave out its inner work. The application starts once each server listens on a port.
      */
+    @Experimental
     public static ProcessSpec server(String name, Program program, String... arguments) {
         return process(name, program, arguments).with(settings -> settings.server = true);
     }
@@ -144,6 +146,7 @@ public final class Scenario {
     }
 
     /** Adds {@linkplain #server servers} to a scenario of processes. */
+    @Experimental
     public Scenario uses(ProcessSpec... servers) {
         Stream.of(servers).forEach(definition::addServer);
         return this;
@@ -156,6 +159,7 @@ public final class Scenario {
      *
      * @throws IllegalArgumentException if the nodes are not processes
      */
+    @Experimental
     public Scenario upgradesFrom(Program old) {
         if (!definition.hasProcesses()) {
             throw new IllegalArgumentException(
@@ -341,6 +345,7 @@ public final class Scenario {
      *
      * @throws IllegalArgumentException unless the share lies between 0 (never) and 1
      */
+    @Experimental
     public Scenario serverFaults(double share) {
         definition.serverFaults = new ServerFaults(share, definition.serverFaults.losePower());
         return this;
@@ -350,6 +355,7 @@ public final class Scenario {
      * Lets servers lose power. By default they are only killed, because many acknowledge data that they have not forced
      * to disk.
      */
+    @Experimental
     public Scenario serversLosePower() {
         definition.serverFaults = new ServerFaults(definition.serverFaults.share(), true);
         return this;

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The network between the nodes and a {@link Service}. */
+@Experimental
 public interface ServiceContext {
 
     /**

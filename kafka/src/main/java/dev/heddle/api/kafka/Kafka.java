@@ -1,5 +1,6 @@
 package dev.heddle.api.kafka;
 
+import dev.heddle.api.Experimental;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Program;
 import dev.heddle.api.Property;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  * <p>The methods that set something return this object, and must be called before {@code uses}. The methods that read
  * something are for properties, and take no virtual time.
  */
+@Experimental
 public final class Kafka implements Service<Map<String, List<String>>> {
     /** The release of the brokers. It serves clients from version 2.1 on. */
     public static final String VERSION = "4.1.1";

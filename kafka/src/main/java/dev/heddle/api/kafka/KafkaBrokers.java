@@ -1,5 +1,6 @@
 package dev.heddle.api.kafka;
 
+import dev.heddle.api.Experimental;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.function.Consumer;
  * The brokers of one execution. This interface is internal: it connects {@link Kafka} with the code on the brokers'
  * class path.
  */
+@Experimental
 public interface KafkaBrokers {
     /**
      * The settings of all brokers.

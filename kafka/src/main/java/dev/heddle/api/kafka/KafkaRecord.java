@@ -1,5 +1,6 @@
 package dev.heddle.api.kafka;
 
+import dev.heddle.api.Experimental;
 import dev.heddle.harness.schedule.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.HexFormat;
  * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are not printable text appear as
  * {@code <binary>} and their hexadecimal digits.
  */
+@Experimental
 public record KafkaRecord(String topic, int partition, long offset, String key, String value) {
     private static final String BINARY = "<binary>";
 

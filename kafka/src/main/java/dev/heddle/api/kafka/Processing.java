@@ -1,5 +1,6 @@
 package dev.heddle.api.kafka;
 
+import dev.heddle.api.Experimental;
 import dev.heddle.api.Property;
 import dev.heddle.api.States;
 import dev.heddle.api.internal.ReadStates;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** The ready-made properties of the consumers of a topic. Created by {@link Kafka#processing}. */
+@Experimental
 public final class Processing {
     private final Kafka kafka;
     private final String topic;
