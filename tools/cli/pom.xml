@@ -11,6 +11,7 @@
   </parent>
   <artifactId>heddle-cli</artifactId>
   <name>Heddle: command line and distribution</name>
+  <description>Heddle's command line, which the Maven plugin also runs.</description>
 
   <properties>
     <!-- The folder with the jars that are nested in heddle.jar; see BundledJars. -->
@@ -190,6 +191,10 @@
                     <exclude>NOTICE</exclude>
                     <exclude>rootdoc.txt</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>dev.heddle:heddle-jvm</artifact>
+                  <excludes><exclude>META-INF/NOTICE</exclude></excludes>
                 </filter>
                 <filter>
                   <artifact>org.slf4j:slf4j-api</artifact>
