@@ -527,36 +527,43 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds what a repository for releases asks for; see CONTRIBUTING.md. -->
+    <!-- For release/run: adds licences, sources, Javadoc and the archive. -->
     <profile>
       <id>release</id>
-      <properties>
-        <!-- Publishes nothing if a later module fails. -->
-        <deployAtEnd>true</deployAtEnd>
-      </properties>
+      <modules>
+        <module>release</module>
+      </modules>
       <build>
-        <resources>
-          <resource>
-            <directory>src/main/resources</directory>
-          </resource>
-          <resource>
-            <directory>${maven.multiModuleProjectDirectory}</directory>
-            <targetPath>META-INF</targetPath>
-            <includes>
-              <include>LICENSE</include>
-            </includes>
-          </resource>
-        </resources>
         <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>prepare-package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <copy file="${maven.multiModuleProjectDirectory}/LICENSE"
+                          todir="${project.build.outputDirectory}/META-INF"/>
+                    <apply executable="${java.home}/bin/java" parallel="true" skipemptyfilesets="true"
+                           failonerror="true">
+                      <arg file="${maven.multiModuleProjectDirectory}/release/src/build/ReproducibleAspects.java"/>
+                      <arg file="${project.basedir}"/>
+                      <fileset dir="${project.build.outputDirectory}"
+                               includes="**/aspects/*.class META-INF/heddle/*.xml"/>
+                    </apply>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
             <version>3.3.1</version>
             <executions>
               <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
+                <goals><goal>jar-no-fork</goal></goals>
               </execution>
             </executions>
           </plugin>
@@ -564,29 +571,18 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
+              <skip>${maven.deploy.skip}</skip>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
-              <!-- Some modules have no public classes, and the plugin refuses to document nothing. -->
-              <show>package</show>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <bottom>Heddle ${project.version}</bottom>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
             <executions>
               <execution>
-                <id>javadoc</id>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <executions>
-              <execution>
-                <id>sign</id>
-                <goals>
-                  <goal>sign</goal>
-                </goals>
+                <goals><goal>jar</goal></goals>
               </execution>
             </executions>
           </plugin>

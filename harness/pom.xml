@@ -10,4 +10,5 @@
   </parent>
   <artifactId>heddle-harness</artifactId>
   <name>Heddle: the engine</name>
+  <description>The simulated world, its faults, the strategies that explore it, and schedules.</description>
 </project>

@@ -10,6 +10,7 @@
   </parent>
   <artifactId>heddle-jvm</artifactId>
   <name>Heddle: the simulated JVM</name>
+  <description>Simulated threads, clocks, files and sockets, and the loader of the classes under test.</description>
 
   <dependencies>
     <dependency>

@@ -10,6 +10,7 @@
   </parent>
   <artifactId>heddle-minimizer</artifactId>
   <name>Heddle: the minimizer</name>
+  <description>Minimizes and explains schedules.</description>
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

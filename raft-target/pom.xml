@@ -12,6 +12,11 @@
   <name>Heddle: the bundled Raft</name>
   <description>A Raft on Akka with seeded bugs, and its scenario.</description>
 
+  <properties>
+    <!-- A release builds this module for the command line, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -10,6 +10,7 @@
   </parent>
   <artifactId>heddle-report</artifactId>
   <name>Heddle: reports and exports</name>
+  <description>Report pages, exports and the debugger.</description>
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -13,6 +13,11 @@
   <name>Heddle: story files</name>
   <!-- A helper for the tests of several modules, so it is also built without the profile "checks". -->
 
+  <properties>
+    <!-- A release builds this module for the command line, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -13,6 +13,11 @@
   <name>Heddle: example protocols</name>
   <description>Small protocols from textbooks, which heddle.jar bundles.</description>
 
+  <properties>
+    <!-- A release builds this module for the command line, but does not publish it. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>heddle-invariants</artifactId>
   <name>Heddle: invariants</name>
+  <description>Invariants for any system, and a checker of linearizability.</description>
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>heddle-join</artifactId>
   <name>Heddle: one campaign on several machines</name>
+  <description>Shares a search among machines, through Hazelcast.</description>
 
   <dependencies>
     <dependency>

@@ -1,0 +1,133 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.heddle</groupId>
+    <artifactId>heddle-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>heddle</artifactId>
+  <packaging>pom</packaging>
+  <name>Heddle: the archive</name>
+  <description>The command line with its completions, licences and bill of materials.</description>
+
+  <properties>
+    <jars>${project.basedir}/../tools/cli/target</jars>
+    <generated>${project.build.directory}/generated</generated>
+  </properties>
+
+  <!-- The contents of the archive's jars, from which the bill of materials is made. -->
+  <dependencies>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-join</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-kafka</artifactId>
+      <exclusions>
+        <exclusion><groupId>org.junit.jupiter</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The rest is nested or relocated, so the POMs of the modules above do not pass it on. -->
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-raft-invariants</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
+      <version>${akka.version}</version>
+      <exclusions>
+        <exclusion><groupId>org.lmdbjava</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>*</groupId><artifactId>akka-pki_${scala.binary.version}</artifactId></exclusion>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>scala-parser-combinators_${scala.binary.version}</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.aspectj</groupId>
+      <artifactId>aspectjrt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.aspectj</groupId>
+      <artifactId>aspectjweaver</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.core</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <mkdir dir="${generated}/completions"/>
+                <java jar="${jars}/heddle.jar" fork="true" failonerror="true" logError="true"
+                      output="${generated}/completions/heddle">
+                  <arg value="completion"/>
+                </java>
+                <patternset id="notices" excludes="**/*.class"
+                            includes="**/*LICENSE* **/*NOTICE* THIRD-PARTY.txt META-INF/licenses/*"/>
+                <unzip src="${jars}/heddle.jar" dest="${generated}/third-party/heddle">
+                  <patternset refid="notices"/>
+                </unzip>
+                <unzip src="${jars}/heddle-join.jar" dest="${generated}/third-party/heddle-join">
+                  <patternset refid="notices"/>
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.1</version>
+        <configuration>
+          <projectType>application</projectType>
+          <includeProvidedScope>false</includeProvidedScope>
+          <outputFormat>json</outputFormat>
+          <outputDirectory>${generated}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals><goal>makeBom</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
+        <configuration>
+          <descriptors><descriptor>src/archive/assembly.xml</descriptor></descriptors>
+          <appendAssemblyId>false</appendAssemblyId>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>single</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
