@@ -1,0 +1,76 @@
+name: Heddle
+description: Runs the tests of a Maven, Gradle or sbt project in many orders, and explains those that are flaky.
+branding: { icon: shuffle, color: blue }
+
+inputs:
+  version:
+    description: The version of Heddle, for Maven and for merging. The default is that of the action's tag.
+  time:
+    description: A time budget, such as 10m. Without one, each test runs in 100 orders.
+  seed:
+    description: The seed of the orders.
+  shard:
+    description: The part of the test classes to run, such as 2/8.
+  merge:
+    description: If true, runs no tests, and sums up the results of all shards.
+    default: "false"
+  command:
+    description: The command that runs Heddle. The default depends on the project's build file.
+  working-directory:
+    description: The project's folder.
+    default: .
+  name:
+    description: The name of the cache and the artifacts. Each use of the action in a workflow needs its own.
+    default: heddle
+
+runs:
+  using: composite
+  steps:
+    - id: prepare
+      shell: bash
+      run: '"$GITHUB_ACTION_PATH/tools/action/run" prepare'
+      env:
+        INPUT_NAME: ${{ inputs.name }}
+        INPUT_SHARD: ${{ inputs.shard }}
+        INPUT_MERGE: ${{ inputs.merge }}
+
+    - id: cache
+      if: inputs.merge != 'true'
+      uses: actions/cache/restore@v4
+      with:
+        path: ${{ runner.temp }}/heddle-cache
+        key: ${{ steps.prepare.outputs.artifact }}-${{ runner.os }}-${{ github.sha }}
+        restore-keys: ${{ steps.prepare.outputs.artifact }}-${{ runner.os }}-
+
+    - if: inputs.merge == 'true'
+      uses: actions/download-artifact@v4
+      with:
+        pattern: ${{ inputs.name }}-shard-*
+        path: ${{ steps.prepare.outputs.results }}
+
+    - shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      run: '"$GITHUB_ACTION_PATH/tools/action/run" "$STEP"'
+      env:
+        STEP: ${{ inputs.merge == 'true' && 'merge' || 'test' }}
+        RESULTS: ${{ steps.prepare.outputs.results }}
+        HEDDLE_CACHE: ${{ runner.temp }}/heddle-cache
+        INPUT_VERSION: ${{ inputs.version }}
+        INPUT_TIME: ${{ inputs.time }}
+        INPUT_SEED: ${{ inputs.seed }}
+        INPUT_SHARD: ${{ inputs.shard }}
+        INPUT_COMMAND: ${{ inputs.command }}
+
+    # Saved in a step of its own, because actions/cache saves nothing if a test is flaky.
+    - if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
+      uses: actions/cache/save@v4
+      with:
+        path: ${{ runner.temp }}/heddle-cache
+        key: ${{ steps.cache.outputs.cache-primary-key }}
+
+    - if: ${{ !cancelled() && steps.prepare.outcome == 'success' }}
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ steps.prepare.outputs.artifact }}
+        path: ${{ steps.prepare.outputs.results }}
+        overwrite: true
