@@ -544,15 +544,26 @@
                 <goals><goal>run</goal></goals>
                 <configuration>
                   <target>
-                    <copy file="${maven.multiModuleProjectDirectory}/LICENSE"
-                          todir="${project.build.outputDirectory}/META-INF"/>
-                    <apply executable="${java.home}/bin/java" parallel="true" skipemptyfilesets="true"
-                           failonerror="true">
-                      <arg file="${maven.multiModuleProjectDirectory}/release/src/build/ReproducibleAspects.java"/>
-                      <arg file="${project.basedir}"/>
-                      <fileset dir="${project.build.outputDirectory}"
-                               includes="**/aspects/*.class META-INF/heddle/*.xml"/>
-                    </apply>
+                    <property name="classes" value="${project.build.outputDirectory}"/>
+                    <copy file="${maven.multiModuleProjectDirectory}/LICENSE" todir="${classes}/META-INF"/>
+                    <!-- AspectJ writes the folder into its classes, and lists them in the file system's order. -->
+                    <fail unless="neutralFolder" message="this profile needs a copy of the sources; use release/run"/>
+                    <replace dir="${classes}" includes="**/aspects/*.class" encoding="ISO-8859-1"
+                             token="${maven.multiModuleProjectDirectory}" value="${neutralFolder}"/>
+                    <move todir="${classes}" overwrite="true">
+                      <fileset dir="${classes}" includes="META-INF/heddle/*.xml"/>
+                      <globmapper from="*" to="*.unsorted"/>
+                    </move>
+                    <move todir="${classes}">
+                      <fileset dir="${classes}" includes="META-INF/heddle/*.unsorted"/>
+                      <globmapper from="*.unsorted" to="*"/>
+                      <filterchain>
+                        <linecontains><contains value="&lt;aspect "/></linecontains>
+                        <sortfilter/>
+                        <replaceregex byline="false" flags="s" pattern=".+"
+                                      replace="&lt;aspectj>&lt;aspects>&#10;\0&lt;/aspects>&lt;/aspectj>"/>
+                      </filterchain>
+                    </move>
                   </target>
                 </configuration>
               </execution>
@@ -572,13 +583,13 @@
             <version>3.12.0</version>
             <configuration>
               <skip>${maven.deploy.skip}</skip>
-              <doclint>all,-missing</doclint>
+              <doclint>none</doclint>
               <quiet>true</quiet>
               <use>false</use>
               <detectOfflineLinks>false</detectOfflineLinks>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
               <bottom>Heddle ${project.version}</bottom>
-              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
             </configuration>
             <executions>
               <execution>

@@ -79,6 +79,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- CycloneDX guesses four clauses if a POM says only "BSD". JLine and sbt's interface have three. -->
+                <replace file="${generated}/bom.json" encoding="UTF-8" token="BSD-4-Clause" value="BSD-3-Clause"/>
                 <mkdir dir="${generated}/completions"/>
                 <java jar="${jars}/heddle.jar" fork="true" failonerror="true" logError="true"
                       output="${generated}/completions/heddle">
@@ -109,7 +111,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>prepare-package</phase>
+            <phase>generate-sources</phase>
             <goals><goal>makeBom</goal></goals>
           </execution>
         </executions>

@@ -4,12 +4,13 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ci-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -27,6 +28,11 @@ jobs:
             17
           cache: maven
       - run: NEWEST_JDK=$JAVA_HOME_25_X64 .ci/run
+      # For a tag, the release does this, against the version before its own.
+      - if: vars.RELEASE_REPOSITORY != '' && github.ref_type != 'tag'
+        run: release/check-api "$REPOSITORY"
+        env:
+          REPOSITORY: ${{ vars.RELEASE_REPOSITORY }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -241,6 +241,8 @@
         <groupId>dev.aspectj</groupId>
         <artifactId>aspectj-maven-plugin</artifactId>
         <configuration>
+          <!-- Adds the aspects to the jar of the sources. -->
+          <aspectDirectory>target/generated-sources/pekko/main/aspect</aspectDirectory>
           <outxmlfile>META-INF/heddle/pekko.xml</outxmlfile>
           <sources><source><basedir>${translated}/main/aspect</basedir></source></sources>
         </configuration>

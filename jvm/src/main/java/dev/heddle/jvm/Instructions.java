@@ -66,7 +66,7 @@ public final class Instructions {
         return type.getModule().isNamed() ? object : carrier.jvm.staticsOf(type, carrier.process()).lockOf(object);
     }
 
-    /** Returns the object that becomes a constant of an enum; see {@link EnumConstants}. */
+    /** Returns the object that becomes a constant of an enum; see {@code EnumConstants}. */
     public static Object enumConstant(Class<?> type, int index) {
         return ClassStatics.of(type).constants.get(index);
     }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The system calls behind {@link FileChannel} and {@link MappedByteBuffer}. */
+/** The system calls behind {@link FileChannel} and {@link java.nio.MappedByteBuffer}. */
 public final class ChannelCalls {
     /** The result by which a shortcut of the kernel tells the JDK to copy the bytes itself. */
     static final int UNSUPPORTED_CASE = -6;

@@ -1,0 +1,93 @@
+# CONTRIBUTING.md lists the variables and secrets that this workflow needs.
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]+.[0-9]+.[0-9]+*']
+
+permissions:
+  contents: read
+
+concurrency: release
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
+  # A job of its own, so that the site's packages never run beside the secrets.
+  build-site:
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      pages: read
+    outputs:
+      url: ${{ steps.pages.outputs.base_url }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: 17 }
+      - uses: actions/setup-node@v4
+        with: { node-version: 22 }
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: |
+          snapshot=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+          find README.md docs -name '*.md' -exec sed -i "s/$snapshot/${GITHUB_REF_NAME#v}/g" {} +
+          site/build.js "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" "$BASE_PATH/"
+        env:
+          BASE_PATH: ${{ steps.pages.outputs.base_path }}
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: site/target/html
+
+  release:
+    needs: [ci, build-site]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: 17 }
+      - name: Build and publish the artifacts
+        run: |
+          [ -z "$PRIVATE_KEY" ] || gpg --batch --import <<< "$PRIVATE_KEY"
+          unset PRIVATE_KEY
+          key=$(gpg --list-secret-keys --with-colons | awk -F : '$1 == "sec" { print $5 }')
+          release/run --version "${GITHUB_REF_NAME#v}" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+            --site "$SITE" --developer "$DEVELOPER" --key "$key" --baseline "$REPOSITORY" \
+            --to "${TARGET:?set the variable RELEASE_TARGET}" --to "$RUNNER_TEMP/repository"
+        env:
+          SITE: ${{ needs.build-site.outputs.url }}
+          DEVELOPER: ${{ vars.RELEASE_DEVELOPER }}
+          TARGET: ${{ vars.RELEASE_TARGET }}
+          REPOSITORY: ${{ vars.RELEASE_REPOSITORY }}
+          PRIVATE_KEY: ${{ secrets.RELEASE_PRIVATE_KEY }}
+          RELEASE_PASSPHRASE: ${{ secrets.RELEASE_PASSPHRASE }}
+          RELEASE_CREDENTIALS: ${{ secrets.RELEASE_CREDENTIALS }}
+      - name: Create the release on GitHub
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          files=$RUNNER_TEMP/repository/dev/heddle/heddle/$version/heddle-$version
+          awk -v heading="## ${version%%-*}" '/^## / { wanted = $0 == heading; next } wanted' CHANGELOG.md |
+            gh release create "$GITHUB_REF_NAME" --title "Heddle $version" --notes-file - --prerelease="$PRERELEASE" \
+              "$files".tar.gz* "$files"-cyclonedx.json
+        env:
+          GH_TOKEN: ${{ github.token }}
+          PRERELEASE: ${{ contains(github.ref_name, '-') }}
+
+  deploy-site:
+    needs: release
+    if: ${{ !contains(github.ref_name, '-') }}
+    runs-on: ubuntu-24.04
+    permissions:
+      pages: write
+      id-token: write
+    environment: github-pages
+    steps:
+      - uses: actions/deploy-pages@v4
