@@ -28,6 +28,7 @@ public interface ServiceContext {
     void onCrash(Runnable cleanup);
 
     /** The service's end of a TCP connection. No method waits. */
+    @Experimental
     interface Peer {
 
         /** Sets the code that runs when bytes have arrived, or the node has closed its end. */

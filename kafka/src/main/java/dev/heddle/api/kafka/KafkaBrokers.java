@@ -20,6 +20,7 @@ public interface KafkaBrokers {
      * @param topics the number of partitions, by topic
      * @param overrides entries of {@code server.properties}
      */
+    @Experimental
     record Layout(List<InetSocketAddress> addresses, Map<String, Integer> topics, Map<String, String> overrides) {}
 
     /** Runs the broker with an index in the calling process, until that broker has shut down. */
