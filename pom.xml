@@ -564,7 +564,15 @@
                                       replace="&lt;aspectj>&lt;aspects>&#10;\0&lt;/aspects>&lt;/aspectj>"/>
                       </filterchain>
                     </move>
+                    <!-- Javadoc's pages depend on the order in which it reads the sources. -->
+                    <pathconvert property="sortedSources" pathsep=" ">
+                      <sort>
+                        <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false"
+                                 includes="**/*.java" excludes="**/internal/**"/>
+                      </sort>
+                    </pathconvert>
                   </target>
+                  <exportAntProperties>true</exportAntProperties>
                 </configuration>
               </execution>
             </executions>
@@ -588,6 +596,7 @@
               <use>false</use>
               <detectOfflineLinks>false</detectOfflineLinks>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <additionalOptions>${sortedSources}</additionalOptions>
               <bottom>Heddle ${project.version}</bottom>
               <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
             </configuration>
