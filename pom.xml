@@ -594,6 +594,8 @@
               <doclint>none</doclint>
               <quiet>true</quiet>
               <use>false</use>
+              <!-- The index follows the order of the file system even if the sources are sorted. -->
+              <noindex>true</noindex>
               <detectOfflineLinks>false</detectOfflineLinks>
               <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
               <additionalOptions>${sortedSources}</additionalOptions>
