@@ -10,13 +10,23 @@ import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.remote.RemoteActorRefProvider;
+import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.Blackhole$;
+import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.Direction;
+import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle;
+import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.ThrottleMode;
+import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.Unthrottled$;
 
 /** The nodes n1, n2, … of a cluster in this JVM. They talk over Artery's TCP transport on the ports 25521, 25522, … */
 final class LoopbackCluster {
     /** True to run the control experiment, in which the defect does not show. */
     static final boolean CONTROL = Boolean.getBoolean("control");
+
+    /** The setting that {@link #cut} needs: Artery's test mode can drop all messages of a link. */
+    static final String TEST_MODE = "pekko.remote.artery.advanced.test-mode = on\n";
 
     private static final String NAME = "cluster";
     private static final int BASE_PORT = 25520;
@@ -42,7 +52,11 @@ final class LoopbackCluster {
 
     /** Returns a name such as {@code n1}. */
     static String name(ActorSystem system) {
-        return "n" + ((Integer) Cluster.get(system).selfAddress().port().get() - BASE_PORT);
+        return "n" + number(Cluster.get(system).selfAddress());
+    }
+
+    static int number(Address address) {
+        return (Integer) address.port().get() - BASE_PORT;
     }
 
     ActorSystem node(int node) {
@@ -78,6 +92,23 @@ final class LoopbackCluster {
 
     boolean hasEnded(int node) {
         return node(node).whenTerminated().isCompleted();
+    }
+
+    void cut(int one, int other) throws Exception {
+        setLink(one, other, Blackhole$.MODULE$);
+    }
+
+    void heal(int one, int other) throws Exception {
+        setLink(one, other, Unthrottled$.MODULE$);
+    }
+
+    private void setLink(int one, int other, ThrottleMode mode) throws Exception {
+        // Java has no name for this object of Scala.
+        Direction both = (Direction) Class.forName(Direction.class.getName() + "$Both$").getField("MODULE$").get(null);
+        for (int node : new int[] {one, other}) {
+            var provider = (RemoteActorRefProvider) ((ExtendedActorSystem) node(node)).provider();
+            provider.transport().managementCommand(new SetThrottle(address(node == one ? other : one), both, mode));
+        }
     }
 
     static void await(BooleanSupplier condition) throws Exception {

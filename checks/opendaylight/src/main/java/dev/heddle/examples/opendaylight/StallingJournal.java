@@ -1,0 +1,37 @@
+package dev.heddle.examples.opendaylight;
+
+import akka.dispatch.Futures;
+import akka.persistence.AtomicWrite;
+import akka.persistence.journal.inmem.InmemJournal;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import scala.collection.immutable.Seq;
+import scala.concurrent.Future;
+import scala.concurrent.Promise;
+import scala.runtime.BoxedUnit;
+import scala.util.Try;
+
+/** Akka's journal in memory, in which the writes of a server can last until that server crashes. */
+final class StallingJournal extends InmemJournal {
+    private static final Map<String, Promise<Seq<Try<BoxedUnit>>>> STALLED = new ConcurrentHashMap<>();
+
+    /** Leaves the following writes of a server unfinished. Akka answers in order, so later answers wait too. */
+    static void stall(String server) {
+        STALLED.put(server, Futures.promise());
+    }
+
+    /** Discards the unfinished writes of a server. */
+    static void crashed(String server) {
+        var unfinished = STALLED.remove(server);
+        if (unfinished != null) {
+            unfinished.failure(new IOException(server + " has crashed"));
+        }
+    }
+
+    @Override
+    public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> writes) {
+        var unfinished = STALLED.get(writes.head().persistenceId());
+        return unfinished == null ? super.asyncWriteMessages(writes) : unfinished.future();
+    }
+}
