@@ -1,7 +1,6 @@
 package dev.heddle.conformance;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,7 +15,7 @@ public final class Conformance {
               --in-actor  start each program from an actor, not from a main thread; only programs with one node
               --artery    with 'heddle': run Artery on the simulated TCP; only programs with several nodes
               --runs=N    run each program at least N times
-              --record    with 'real': save the counts in checks/conformance/observed and docs/conformance.md""";
+              --record    with 'real': save the counts in checks/conformance/observed""";
 
     private Conformance() {}
 
@@ -66,7 +65,6 @@ public final class Conformance {
             RecordedCounts recorded = new RecordedCounts(command.library());
             judgements.stream().filter(Judgement::ok).forEach(each -> recorded.replace(each.program(), each.counts()));
             recorded.save(all);
-            Files.writeString(ConformanceTables.DOCUMENT, ConformanceTables.document(all));
         }
         return judgements;
     }

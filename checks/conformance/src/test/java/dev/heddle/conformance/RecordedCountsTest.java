@@ -2,10 +2,7 @@ package dev.heddle.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,11 +20,5 @@ class RecordedCountsTest {
         for (ProgramMethod program : programs) {
             assertEquals(List.of(), recorded.of(program).forbiddenBy(program), program.name() + ": " + FIX);
         }
-    }
-
-    @Test
-    void theDocumentShowsTheCounts() throws IOException {
-        assertEquals(ConformanceTables.document(ActorLibrary.AKKA.programs("")),
-                Files.readString(ConformanceTables.DOCUMENT), FIX);
     }
 }

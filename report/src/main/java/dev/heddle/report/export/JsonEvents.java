@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** An execution as one JSON object, for programs; docs/exports.md describes its members. */
+/** An execution as one JSON object, for programs; docs/trace-format.md describes its members. */
 public final class JsonEvents implements Export {
     /** The version of the format. */
     private static final int VERSION = 1;

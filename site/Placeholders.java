@@ -1,0 +1,84 @@
+package com.example;
+
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.service.HttpCall;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** The reader's own code, as far as the snippets of the documentation refer to it. It is only compiled. */
+public interface Placeholders {
+    Scenario scenario = null;
+
+    interface App {
+        static void main(String[] arguments) {}
+    }
+
+    interface Master {
+        static void main(String[] arguments) {}
+    }
+
+    interface Worker {
+        static void main(String[] arguments) {}
+    }
+
+    record Submit(long job) {}
+
+    record Deposit(int amount, ActorRef<String> replyTo) {}
+
+    interface Account {
+        static Behavior<Deposit> create() {
+            return null;
+        }
+
+        int balance();
+    }
+
+    interface Store {
+        boolean isLeader();
+    }
+
+    interface Mailer {
+        CompletionStage<String> send(String text);
+    }
+
+    class FakeMailer implements Mailer {
+        @Override
+        public CompletionStage<String> send(String text) {
+            return null;
+        }
+    }
+
+    interface Orders {
+        static Props props(Mailer mailer) {
+            return null;
+        }
+    }
+
+    class FakePayments implements Function<HttpCall, HttpAnswer> {
+        @Override
+        public HttpAnswer apply(HttpCall call) {
+            return null;
+        }
+
+        boolean hasDuplicates() {
+            return false;
+        }
+    }
+
+    interface Invoices {
+        default List<String> all() {
+            return List.of();
+        }
+    }
+
+    class InvoiceList implements Invoices {}
+
+    interface Billing {
+        static void start(Invoices invoices) {}
+    }
+}
