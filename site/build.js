@@ -43,13 +43,17 @@ function stage(page, published) {
 function writeJavadoc() {
   run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,kafka', '-am', 'package',
     'dependency:build-classpath', '-Dmdep.outputFile=target/class-path.txt'])
-  const classPath = ['aspects/akka', 'aspects/pekko', 'kafka']
+  const classPath = ['aspects/akka', 'aspects/pekko', 'kafka', 'tools/junit']
     .flatMap(module => [`${module}/target/classes`, read(`${module}/target/class-path.txt`)])
   const files = API_SOURCES.flatMap(folder => filesBelow(folder, '.java'))
     .filter(file => API_PACKAGES.some(name => read(file).includes(`package dev.heddle${name};`)))
   run('javadoc', ['-quiet', '-notimestamp', '-Xdoclint:all,-missing', '-encoding', 'UTF-8', '-d', `${HTML}/api`,
     '-doctitle', 'Heddle API', '-windowtitle', 'Heddle API', '-header', `<a href="${base}">Heddle</a>`,
     '-cp', classPath.join(':'), ...files])
+  // The Javadoc of JDK 17 links to an anchor and a font that it does not write.
+  const edit = (file, text) => fs.existsSync(file) && fs.writeFileSync(file, read(file).replace(text, ''))
+  edit(`${HTML}/api/constant-values.html`, ' href="#dev.heddle"')
+  edit(`${HTML}/api/stylesheet.css`, /@import .*dejavu.*/)
 }
 
 /** Returns the links of a built page whose file or anchor is not in the site. */
