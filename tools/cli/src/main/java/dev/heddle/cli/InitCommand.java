@@ -3,7 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.init.FirstScenario;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class InitCommand extends Subcommand {
         }
         try {
             Files.createDirectories(file.getParent());
-            RunDirectory.writeWhole(file, text);
+            WholeFile.write(file, text);
         } catch (IOException e) {
             throw new UsageException("cannot write to " + file + ": " + FileErrors.to(file, e), e);
         }
