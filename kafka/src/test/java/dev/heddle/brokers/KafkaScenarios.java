@@ -126,6 +126,17 @@ final class KafkaScenarios {
         }
     }
 
+    /** Each of two processes publishes a record with a compressor that has native code. */
+    static Scenario compression() {
+        var kafka = Kafka.at(ADDRESS).topic("orders", 1);
+        List<String> codecs = List.of("zstd", "snappy");
+        return Scenario.processes(2, node -> {
+            String codec = codecs.get(node - 1);
+            producer("compression.type", codec).send(new ProducerRecord<>("orders", codec));
+            Thread.sleep(Long.MAX_VALUE);
+        }).uses(kafka).rounds(1).runsFor(Duration.ofSeconds(5)).check(kafka.published("orders", RECOVERY, s -> codecs));
+    }
+
     /** A producer sends a record each second to three brokers, which get all faults. */
     static Scenario replication(Setup setup) {
         String acks = setup.bug("acks-1", "only the leader acknowledges a record") ? "1" : "all";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.Heddle;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepListener;
@@ -55,6 +56,11 @@ class KafkaTest {
     @Test
     void theRecordsOfATransactionThatACrashAbortsDoNotCount() throws Exception {
         assertEquals(new Outcome.Passed(), replay("repeats", "transactions", false));
+    }
+
+    @Test
+    void clientsAndBrokersUseTheirNativeCompressors() {
+        Heddle.settings().seed(1).executions(2).check(KafkaScenarios::compression);
     }
 
     @Test

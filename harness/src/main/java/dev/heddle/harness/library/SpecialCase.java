@@ -81,6 +81,8 @@ public enum SpecialCase {
             "org.apache.pekko.actor.typed.Behavior;"),
     /** The class whose frames show that an actor handles a message. */
     ACTOR_CELL("akka.actor.ActorCell;", "org.apache.pekko.actor.ActorCell;"),
+    /** Compressors that Kafka's clients use. Their native code only computes, so it may be loaded. */
+    HARMLESS_NATIVE_CODE("com.github.luben.zstd.", "org.xerial.snappy."),
     /**
      * Netty uses the JDK's sockets if its native code is missing, so Heddle reports that code as missing instead of
      * rejecting the execution.

@@ -68,6 +68,9 @@ public final class NativeLibraries {
             throw new UnsatisfiedLinkError("a simulation loads no native code");
         }
         Carrier.current().dependsOnProcess();
+        if (SpecialCase.HARMLESS_NATIVE_CODE.appliesTo(caller.getName())) {
+            return;
+        }
         String file = library.substring(library.lastIndexOf('/') + 1);
         if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
                 .noneMatch(name -> !name.isEmpty() && file.contains(name))) {

@@ -100,15 +100,31 @@ public final class StaticFields implements Opcodes {
                 : enums.belongsToProcess(type.name);
     }
 
-    /** Replaces a method's accesses to variables by calls. */
+    /** Replaces a method's accesses to variables by calls, and initializes the classes of its native calls. */
     void divertAccesses(ClassNode type, MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             Classes.Declared declared = variableOf(instruction);
             if (declared != null) {
                 method.instructions.insert(instruction, divert(type, (FieldInsnNode) instruction, declared));
                 method.instructions.remove(instruction);
+            } else if (instruction instanceof MethodInsnNode call && isNativeEntry(call)) {
+                method.instructions.insertBefore(call, initialize(call.owner));
             }
         }
+    }
+
+    /** Returns true for a call of a static native method, which has no body that could initialize its class. */
+    private boolean isNativeEntry(MethodInsnNode call) {
+        if (call.getOpcode() != INVOKESTATIC || classes.scope(call.owner).compareTo(Scope.LIBRARY) < 0) {
+            return false;
+        }
+        ClassNode owner = classes.outline(call.owner);
+        return owner != null && owner.methods.stream().anyMatch(
+                method -> (method.access & ACC_NATIVE) != 0 && method.name.equals(call.name)) && arePerProcess(owner);
+    }
+
+    private InsnList initialize(String type) {
+        return Code.of(new LdcInsnNode(Type.getObjectType(type)), Code.call(handlers.get(Handlers.Fixed.USE_STATICS)));
     }
 
     /** Returns the variable that an instruction accesses, or null. */
@@ -194,8 +210,7 @@ public final class StaticFields implements Opcodes {
             boolean entry = Code.isStatic(method.access) || method.name.equals("<init>");
             if (entry && !method.name.equals(INITIALIZER) && !method.name.equals(EnumConstants.CLASSES)
                     && method.instructions.size() > 0) {
-                method.instructions.insert(Code.of(new LdcInsnNode(Type.getObjectType(type.name)),
-                        Code.call(handlers.get(Handlers.Fixed.USE_STATICS))));
+                method.instructions.insert(initialize(type.name));
             }
         }
     }
