@@ -365,6 +365,12 @@ class OwnJvmTest {
     }
 
     @Test
+    void eachProcessNumbersItsHttpClientsFromOne() {
+        assertEquals("(1)\n(1)",
+                new Simulation(2, () -> note(HttpClient.newHttpClient().toString().replaceAll(".*\\(", "("))).story());
+    }
+
+    @Test
     void aProcessFindsItsOwnHandleAndBeans() {
         assertEquals("2026-01-01T00:00:00Z\ntrue", story(() -> {
             note(ProcessHandle.of(ProcessHandle.current().pid()).orElseThrow().info().startInstant().orElseThrow());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -141,6 +142,12 @@ public final class StaticCalls {
     public static Object poolNumber(Object real) {
         StaticState state = state();
         return state == null ? real : new AtomicInteger(1 + state.next("pool"));
+    }
+
+    @Intercept.Read("jdk.internal.net.http.HttpClientImpl.CLIENT_IDS")
+    public static Object httpClientNumber(Object real) {
+        StaticState state = state();
+        return state == null ? real : new AtomicLong(state.next("HttpClient"));
     }
 
     @Intercept.BeforeCall(value = "java.lang.Class.forName", by = Intercept.Callers.CODE_UNDER_TEST)
