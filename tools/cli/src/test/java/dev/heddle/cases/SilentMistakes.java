@@ -11,15 +11,21 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.remote.artery.QuarantinedEvent;
+import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.StandIn;
 import dev.heddle.api.akka.Actors;
+import dev.heddle.api.service.HttpService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -278,5 +284,20 @@ public final class SilentMistakes {
         return Actors.cluster(2, system -> system.classicSystem().actorOf(Props.create(Watcher.class, Watcher::new),
                 "watcher")).config("akka.remote.artery.advanced.system-message-buffer-size = 20")
                 .clientsSend(rng -> "go").maxCommands(1);
+    }
+
+    static Scenario httpService() {
+        var archive = HttpService.stateful("http://archive", () -> {
+            List<String> items = new ArrayList<>();
+            return call -> new HttpAnswer(200, String.valueOf(items.add(call.path())));
+        });
+        return Scenario.processes(1, () -> {
+            HttpClient client = HttpClient.newHttpClient();
+            for (int i = 0; i < 8; i++) {
+                client.sendAsync(HttpRequest.newBuilder(URI.create("http://archive/" + i)).build(),
+                        HttpResponse.BodyHandlers.discarding());
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        }).uses(archive);
     }
 }

@@ -62,6 +62,11 @@ class SilentMistakesTest {
     }
 
     @Test
+    void anHttpServiceHasNoRaces() {
+        passes("httpService");
+    }
+
+    @Test
     void aStandInHasNoRaces() {
         passes("standIn");
         passes("slowStandIn");

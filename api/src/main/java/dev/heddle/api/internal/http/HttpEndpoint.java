@@ -5,6 +5,7 @@ import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.service.HttpCall;
 import dev.heddle.api.service.HttpService;
+import dev.heddle.jvm.SimulatedThread;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,10 +41,21 @@ public final class HttpEndpoint<S> implements HttpService<S> {
     public static <S extends Function<HttpCall, HttpAnswer>> HttpEndpoint<S> of(String url, Supplier<S> handler) {
         return new HttpEndpoint<>(url, handler, (own, request) -> {
             HttpCall call = new HttpCall(request.word(0), request.word(1), request.headers(), request.text());
-            HttpAnswer answer = Hooks.required("the service " + url, () -> own.apply(call));
+            HttpAnswer answer = Hooks.required("the service " + url, () -> answerAtomically(own, call));
             return CompletableFuture.completedFuture(
                     HttpMessage.of("HTTP/1.1 " + answer.status() + " ", Map.of(), answer.body()));
         });
+    }
+
+    /** Runs a handler without preemption. It borrows a thread of the client, but belongs to another machine. */
+    private static HttpAnswer answerAtomically(Function<HttpCall, HttpAnswer> handler, HttpCall call) {
+        SimulatedThread thread = SimulatedThread.current();
+        Runnable end = thread == null ? () -> {} : thread.withoutPreemption();
+        try {
+            return handler.apply(call);
+        } finally {
+            end.run();
+        }
     }
 
     @Override
