@@ -3,6 +3,7 @@ package dev.heddle.api.service;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -25,11 +26,20 @@ final class PostgresSyntax {
     private static final Pattern INTERVAL = code("interval\\s*" + AMOUNT);
     private static final Pattern CAST_TO_INTERVAL = Pattern.compile("(?i)(?<!')(" + AMOUNT + ")::interval\\b");
 
+    private static final Pattern SHORT_TIMESTAMP = code("timestamptz\\b(\\s*\\(\\d\\))?");
+    /** The type {@code json} is recognized by its place, because columns often have that name. */
+    private static final Pattern JSON_TYPE = code("(?:jsonb\\b|(?<=::)json\\b|(AS\\s+)json(?=\\s*\\)))");
+    private static final Pattern JSON_COLUMN =
+            code("(?!(?:SELECT|COLUMN|ADD|DROP|EXISTS|SET|WHERE|AND|OR|AS|TO)\\b)([\\w\"]+\\s+)json\\b");
+
     private PostgresSyntax() {}
 
     static String translate(String sql) {
         String lower = sql.toLowerCase(Locale.ROOT);
         String result = lower.contains("serial") || lower.contains("index") ? definitions(sql) : sql;
+        if (lower.contains("json") || lower.contains("timestamptz")) {
+            result = types(result, DEFINITION.matcher(lower).find());
+        }
         if (lower.contains("interval")) {
             result = replace(CAST_TO_INTERVAL.matcher(result).replaceAll("interval $1"), INTERVAL,
                     PostgresSyntax::interval);
@@ -39,6 +49,14 @@ final class PostgresSyntax {
             result = replace(result, CLOCK, call -> "CAST(@" + call.group(2) + "_start AS TIMESTAMP WITH TIME ZONE)");
         }
         return lower.contains("conflict") || lower.contains("returning") ? PostgresWrites.translate(result) : result;
+    }
+
+    /** Stores JSON as text, because H2 would turn the text of a document into one JSON string. */
+    private static String types(String sql, boolean isDefinition) {
+        String result = replace(sql, SHORT_TIMESTAMP,
+                type -> "TIMESTAMP" + Objects.toString(type.group(2), "") + " WITH TIME ZONE");
+        result = replace(result, JSON_TYPE, type -> Objects.toString(type.group(2), "") + "VARCHAR");
+        return isDefinition ? replace(result, JSON_COLUMN, column -> column.group(2) + "VARCHAR") : result;
     }
 
     private static String interval(MatchResult interval) {

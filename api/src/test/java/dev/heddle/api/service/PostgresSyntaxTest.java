@@ -14,6 +14,14 @@ class PostgresSyntaxTest {
     }
 
     @Test
+    void storesJsonAsTextAndSpellsOutTimestamps() {
+        assertEquals("CREATE TABLE t(a VARCHAR, json VARCHAR, c TIMESTAMP(3) WITH TIME ZONE)",
+                PostgresSyntax.translate("CREATE TABLE t(a JSONB, json JSON, c TIMESTAMPTZ(3))"));
+        assertEquals("SELECT json, ?::VARCHAR, ?::VARCHAR, CAST(? AS VARCHAR), 'jsonb' AS json",
+                PostgresSyntax.translate("SELECT json, ?::jsonb, ?::json, CAST(? AS json), 'jsonb' AS json"));
+    }
+
+    @Test
     void leavesOtherUpsertsToH2() {
         String sql = """
                 INSERT INTO t VALUES (?, 'returning') ON CONFLICT DO NOTHING;
