@@ -18,6 +18,8 @@ final class Spinning {
     /** The costs of {@link Thread#onSpinWait} and of {@link Thread#yield}. */
     static final int SPIN_NANOS = 400;
     static final int YIELD_NANOS = 5_000;
+    /** The cost of {@link Thread#start}. */
+    private static final int START_NANOS = 1_000;
 
     /** The charge at which a thread first pauses, and the pause of a thread that gives way. */
     private static final long FIRST_PAUSE_NANOS = 500_000;
@@ -137,6 +139,13 @@ final class Spinning {
         } else if (pausedNanos < PRECISION * GIVE_WAY_NANOS || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS)) {
             owedNanos = 0;
             pause(GIVE_WAY_NANOS);
+        }
+    }
+
+    /** Charges the thread for starting another. It holds a lock of the JDK now, so it pauses at its next poll. */
+    void countThreadStart() {
+        if (canPause()) {
+            owedNanos += START_NANOS;
         }
     }
 

@@ -35,6 +35,7 @@ public final class ThreadCalls {
         } else {
             carrier.dependsOnProcess();
             carrier.running.process.threads.start(thread);
+            carrier.running.spinning.countThreadStart();
         }
     }
 
