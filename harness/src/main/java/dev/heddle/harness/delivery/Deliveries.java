@@ -85,7 +85,7 @@ public final class Deliveries {
                 failures.delivers(message);
             }
         }
-        if (pending instanceof Task task && task.isServiceExchange() && task.owner().node().failsCall()) {
+        if (pending.isServiceExchange() && pending.receiver().node().failsCall()) {
             failures.inject();
         }
         context.begin(pending.receiver(), pending);

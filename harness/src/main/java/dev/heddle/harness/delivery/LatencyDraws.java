@@ -114,7 +114,7 @@ final class LatencyDraws {
         long now = context.nowNanos();
         long nanos = link.delayNanos;
         link.delayNanos = 0;
-        if (pending instanceof Task task && task.isServiceExchange()) {
+        if (pending.isServiceExchange()) {
             usesServices = true;
             nanos += latency(link, draw(link)) + node.slowCallNanos;
             node.slowCallNanos = 0;

@@ -78,6 +78,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return false;
     }
 
+    /** Returns true for a request or an answer between a node and a simulated service, which may fail. */
+    public boolean isServiceExchange() {
+        return false;
+    }
+
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {
         return serial;

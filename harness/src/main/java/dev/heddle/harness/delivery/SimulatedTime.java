@@ -144,9 +144,11 @@ public final class SimulatedTime extends TimeModel {
         return latencies.usesServices();
     }
 
-    /** Makes the next call of a node to a database or service take longer. */
+    /** Delays the next request or answer between a node and a service, which may already be on its way. */
     public void slowNextCall(Node node, long nanos) {
-        node.slowCallNanos = nanos;
+        ready.stream().filter(pending -> pending.isServiceExchange() && pending.receiver().node() == node)
+                .reduce(SimulatedTime::earlier)
+                .ifPresentOrElse(call -> call.dueNanos += nanos, () -> node.slowCallNanos = nanos);
     }
 
     @Override

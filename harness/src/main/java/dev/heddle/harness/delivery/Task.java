@@ -22,11 +22,6 @@ public abstract non-sealed class Task extends Pending {
         return this::perform;
     }
 
-    /** Returns true if the task delivers the answer of an external service, which may fail. */
-    public boolean isServiceExchange() {
-        return false;
-    }
-
     /** Returns true if the task runs within the step that makes it ready, unless that step ends by waiting. */
     protected boolean runsAtOnce() {
         return false;

@@ -1,6 +1,7 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
@@ -35,6 +36,11 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         @Override
         public Action at(World world, int i, Rng rng) {
             return new Crash(world.nodeThatIs(true, i).name());
+        }
+
+        @Override
+        public ExternalAction before(Pending call, Rng rng) {
+            return new Crash(call.receiver().node().name());
         }
     };
 

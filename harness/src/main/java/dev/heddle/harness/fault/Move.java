@@ -1,7 +1,9 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -60,6 +62,14 @@ public abstract class Move {
      * @param rng draws the details that the index leaves open
      */
     public abstract Action at(World world, int i, Rng rng);
+
+    /**
+     * Returns the fault of this move that hits a node just before it gets a message or ends a call, or null if the move
+     * has no such fault.
+     */
+    public ExternalAction before(Pending call, Rng rng) {
+        return null;
+    }
 
     /** Returns further actions that happen simultaneously with {@code first}, a result of {@link #at}. */
     public List<Action> atOnce(World world, Action first, Rng rng) {

@@ -2,9 +2,9 @@ package dev.heddle.harness.fault;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
@@ -55,6 +55,11 @@ record ServiceFault(String node, int call) implements NodeAction {
             Node node = world.nodeThatIs(true, i);
             return node.failingCall() > 0 ? null : new ServiceFault(node.name(), rng.nextBetween(1, MAX_CALL));
         }
+
+        @Override
+        public ExternalAction before(Pending call, Rng rng) {
+            return call.isServiceExchange() ? new ServiceFault(call.receiver().node().name(), 1) : null;
+        }
     };
 
     static final FaultKind KIND = new FaultKind(
@@ -64,7 +69,7 @@ record ServiceFault(String node, int call) implements NodeAction {
     /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
     private static List<Pending> calls(World world) {
         return world.ready().stream()
-                .filter(ready -> ready instanceof Task task && task.isServiceExchange())
+                .filter(Pending::isServiceExchange)
                 .filter(world.model()::allows)
                 .toList();
     }

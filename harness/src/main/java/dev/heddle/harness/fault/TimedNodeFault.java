@@ -1,6 +1,7 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
@@ -45,8 +46,16 @@ interface TimedNodeFault extends NodeAction {
 
             @Override
             public Action at(World world, int i, Rng rng) {
-                long millis = (long) rng.nextLogUniform(shortestMillis, LONGEST_MILLIS);
-                return factory.of(world.nodeThatIs(true, i).name(), millis);
+                return draw(world.nodeThatIs(true, i), rng);
+            }
+
+            @Override
+            public ExternalAction before(Pending call, Rng rng) {
+                return draw(call.receiver().node(), rng);
+            }
+
+            private ExternalAction draw(Node node, Rng rng) {
+                return factory.of(node.name(), (long) rng.nextLogUniform(shortestMillis, LONGEST_MILLIS));
             }
         };
         return new FaultKind(verb, new Verb(verb + " n1 3s", (form, rest) -> read(form, rest, factory)), move);

@@ -3,6 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.strategy.AtCalls;
 import dev.heddle.harness.strategy.AtTimers;
 import dev.heddle.harness.strategy.FewFaults;
 import dev.heddle.harness.strategy.FuzzSettings;
@@ -31,7 +32,7 @@ public record NumberedExecution(long seed, long number) {
 
     /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
     enum Part {
-        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS, ROLLOUT
+        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS, ROLLOUT, CALLS
     }
 
     /** Returns the generator for all choices of the strategy. */
@@ -75,17 +76,23 @@ public record NumberedExecution(long seed, long number) {
         WithEnd ending = WithEnd.of(preempting, phases, limits, settleMillis, settleShare);
         if (!simulated) {
             return new WarmUp(ending, phases, 0);
-        } else if (Rollout.happens(coordinator.world(), settings, phases)) {
-            WithEnd last = ending.settlingAt(limits.nanos(), limits);
-            Strategy timed = timed(last, preferences);
-            Strategy rest = few.map(faults -> faults.addedTo(timed)).orElse(timed);
-            return new WarmUp(new Rollout(rest, last, settings, rng(Part.ROLLOUT)), phases, 0);
-        } else if (few.isPresent()) {
-            WithEnd later = ending.settlingAt(few.get().nanos(), limits);
-            return new WarmUp(few.get().addedTo(timed(later, preferences)), phases, 0);
         }
-        return new WarmUp(timed(ending, preferences), phases,
-                limits.timed() && target.workload() != Workload.NONE ? ending.nanos() : 0);
+        boolean rollout = Rollout.happens(coordinator.world(), settings, phases);
+        WithEnd end = rollout ? ending.settlingAt(limits.nanos(), limits)
+                : few.map(faults -> ending.settlingAt(faults.nanos(), limits)).orElse(ending);
+        Strategy strategy = timed(end, preferences);
+        if (few.isPresent()) {
+            strategy = few.get().addedTo(strategy);
+        }
+        // Without a reaction time, the gaps between faults are measured in events, and so they hit calls anyway.
+        if (!preferences.reaction().isZero()) {
+            strategy = AtCalls.sometimes(strategy, end, settings, rng(Part.CALLS));
+        }
+        if (rollout) {
+            strategy = new Rollout(strategy, end, settings, rng(Part.ROLLOUT));
+        }
+        boolean mayWait = !rollout && few.isEmpty() && limits.timed() && target.workload() != Workload.NONE;
+        return new WarmUp(strategy, phases, mayWait ? end.nanos() : 0);
     }
 
     private Strategy timed(WithEnd strategy, Preferences preferences) {

@@ -39,7 +39,6 @@ public final class FewFaults {
     /** The faults that this class injects. */
     private static final List<FaultKind> SERIOUS =
             List.of(Crash.KIND, Outage.KIND, Shutdown.KIND, PartitionFault.KIND, Pause.KIND);
-    private static final String RECOVER = "recover";
 
     /** The share of executions that have few faults, if the target has a reaction time. */
     private static final double SHARE = 2.0 / 3;
@@ -100,8 +99,7 @@ public final class FewFaults {
         if (rng.chance(REPAIRS)) {
             plan.add(new Entry(at, null));
         }
-        if (limits.rounds() > 1 && settings.commands() < 0
-                && settings.weights().getOrDefault(CommandMove.NAME, 1.0) > 0) {
+        if (limits.rounds() > 1 && settings.commands() < 0 && settings.allows(CommandMove.NAME)) {
             addCommands();
         }
         plan.removeIf(entry -> entry.nanos() >= limits.nanos());
@@ -135,7 +133,7 @@ public final class FewFaults {
     public static Optional<FewFaults> draw(FuzzSettings settings, Duration reaction, Limits limits, Rng rng) {
         List<FaultKind> kinds = new ArrayList<>(SERIOUS.stream().filter(settings.faults()::contains).toList());
         boolean weighted = settings.weights().keySet().stream()
-                .filter(move -> !move.equals(RECOVER) || restarts(settings))
+                .filter(move -> !move.equals(FuzzSettings.RECOVER) || settings.restarts())
                 .flatMap(move -> Faults.ofMove(move).stream())
                 .anyMatch(kind -> SERIOUS.contains(kind.drawnWith()));
         if (reaction.isZero() || !limits.timed() || kinds.isEmpty() || weighted || !rng.chance(SHARE)) {
@@ -145,11 +143,6 @@ public final class FewFaults {
             kinds.remove(rng.nextInt(kinds.size()));
         }
         return Optional.of(new FewFaults(kinds, settings, reaction, limits, rng));
-    }
-
-    /** Returns false if the user wants crashed nodes to stay down. */
-    private static boolean restarts(FuzzSettings settings) {
-        return settings.weights().getOrDefault(RECOVER, 1.0) > 0;
     }
 
     /** Returns the settings of the strategy that chooses everything else. */
@@ -218,7 +211,7 @@ public final class FewFaults {
     /** Ends one of the open faults. If the repair also ends others, these begin again, like a link that flaps. */
     private List<ExternalAction> repair(World world) {
         List<ExternalAction> repairable = open.stream().filter(fault -> fault.repair().possible(world)
-                && (!(fault.repair() instanceof Recover) || restarts(settings))).toList();
+                && (!(fault.repair() instanceof Recover) || settings.restarts())).toList();
         if (repairable.isEmpty()) {
             return List.of();
         }

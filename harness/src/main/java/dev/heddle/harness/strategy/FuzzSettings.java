@@ -17,6 +17,8 @@ public record FuzzSettings(
         Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
     /** The upper bound of a drawn number of commands. */
     static final int MAX_COMMANDS = 100;
+    /** The name of the move that restarts a node. */
+    static final String RECOVER = "recover";
     private static final double MAX_WEIGHT = 1e9;
 
     public FuzzSettings {
@@ -31,6 +33,16 @@ public record FuzzSettings(
                         "the weight of '" + move + "' must lie between 0 and " + MAX_WEIGHT + ", was " + weight);
             }
         });
+    }
+
+    /** Returns false if the user has set the weight of the move with this name to zero. */
+    boolean allows(String move) {
+        return weights.getOrDefault(move, 1.0) > 0;
+    }
+
+    /** Returns false if the user wants crashed nodes to stay down. */
+    boolean restarts() {
+        return allows(RECOVER);
     }
 
     public FuzzSettings withWorkload(Workload other) {

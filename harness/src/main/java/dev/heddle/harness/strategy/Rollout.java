@@ -48,18 +48,14 @@ public final class Rollout implements Strategy {
         this.rest = rest;
         this.end = end;
         this.rng = rng;
-        mayRollBack = allows(settings, Upgrade.BACK);
+        mayRollBack = settings.allows(Upgrade.BACK.name());
         turnsBack = rng.chance(TURNS_BACK) && mayRollBack;
     }
 
     /** Draws whether an execution has a rollout. Draws nothing unless upgrades are possible and switched on. */
     public static boolean happens(World world, FuzzSettings settings, Rng rng) {
-        return settings.faults().contains(Upgrade.KIND) && allows(settings, Upgrade.FORWARD)
+        return settings.faults().contains(Upgrade.KIND) && settings.allows(Upgrade.FORWARD.name())
                 && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY) && rng.chance(SHARE);
-    }
-
-    private static boolean allows(FuzzSettings settings, Move move) {
-        return settings.weights().getOrDefault(move.name(), 1.0) > 0;
     }
 
     @Override
