@@ -6,6 +6,7 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Mutation;
 import dev.heddle.minimizer.Pass;
 import dev.heddle.minimizer.Plan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 public final class Passes {
     /** Executions with fewer events need no postponing. */
     private static final int LONG = 60;
-    /** The number of steps above which times and names are not tidied, because each replay takes seconds. */
+    /** The number of steps above which each replay takes seconds, so that only the most promising are tried. */
     private static final int COSTLY = 50_000;
     private static final double REASSIGNMENTS = 0.65;
 
@@ -41,11 +42,13 @@ public final class Passes {
     /** Returns the passes for interventions in simulated time. */
     private static Plan timed(Execution start) {
         Pass singles = new Singles();
-        return new Plan(
-                List.of(new WholeRounds(), Chunks.removed(), new FewerNodes(), new MilderFaults(), singles),
-                start.length() > COSTLY ? List.of(singles)
-                        : List.of(singles, new LastFaults(), new NodeNames(), new RoundTimes()),
-                singles,
+        List<Pass> shrinking = new ArrayList<>(
+                List.of(new WholeRounds(), Chunks.removed(), new FewerNodes(), new MilderFaults(), singles));
+        if (start.length() > COSTLY) {
+            shrinking.add(1, new WholeKinds());
+            return new Plan(shrinking, List.of(singles), singles, new Retime());
+        }
+        return new Plan(shrinking, List.of(singles, new LastFaults(), new NodeNames(), new RoundTimes()), singles,
                 new Retime());
     }
 

@@ -82,6 +82,15 @@ class PassesTest {
     }
 
     @Test
+    void eachKindOfFaultIsRemovedAsAWhole() {
+        Execution mixed =
+                execution("at 1s pause n1 1s", "at 2s crash n1", "at 3s pause n2 1s", "at 4s recover n1", "at 5s end");
+        assertEquals(List.of("at 2s crash n1; at 4s recover n1; at 5s end",
+                "at 1s pause n1 1s; at 3s pause n2 1s; at 4s recover n1; at 5s end"),
+                all(new WholeKinds(), mixed, null).stream().map(PassesTest::lines).toList());
+    }
+
+    @Test
     void singlesTryEveryEventAndEveryFaultWithItsEndInWhateverOrder() {
         List<Event> events = STORY.events();
         for (Rng order : new Rng[] {null, new Rng(1), new Rng(2), new Rng(3), new Rng(4)}) {
