@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ final class LoadedCode implements CodeUnderTest {
     private final ClassPath classPath;
     private final Scopes scopes;
     private final Set<String> libraries = new ConcurrentSkipListSet<>();
+    private final Map<Path, String> jarNames = new ConcurrentHashMap<>();
     private final Queue<LoadedCode> programs = new ConcurrentLinkedQueue<>();
 
     LoadedCode(ClassPath classPath, Scopes scopes) {
@@ -51,9 +53,15 @@ final class LoadedCode implements CodeUnderTest {
         } else if (scope == Scope.LIBRARY && ApplicationCode.contains(type.getName())
                 && !SpecialCase.INFRASTRUCTURE.appliesTo(type.getName())) {
             libraries.add(source instanceof ClassPathEntry.Jar
-                    ? source.path().getFileName().toString()
+                    ? jarNames.computeIfAbsent(source.path(), path -> describe(source))
                     : type.getPackageName().isEmpty() ? type.getName() : type.getPackageName());
         }
+    }
+
+    /** Returns the words for the part of a jar that the project's settings do not include in the application. */
+    private String describe(ClassPathEntry jar) {
+        boolean partly = jar.classes().anyMatch(name -> scopes.project.includes(name.replace('/', '.')).orElse(false));
+        return (partly ? "the rest of " : "") + jar.path().getFileName();
     }
 
     /** Adds the code of a program with its own class path. Of two versions of a file, the first counts. */

@@ -115,10 +115,11 @@ public final class ClassRewriter implements Opcodes {
             enums.rewrite(type);
         }
         MethodNode initializer = StaticFields.initializer(type);
+        Set<MethodNode> callbacks = scope == Scope.APPLICATION ? Callbacks.of(type, classes) : Set.of();
         for (MethodNode method : type.methods) {
             if (method.instructions.size() > 0) {
                 rewrite(type, method, method == initializer ? Scope.RUNTIME : scope,
-                        reduced.getOrDefault(method.name + method.desc, others));
+                        reduced.getOrDefault(method.name + method.desc, others), callbacks.contains(method));
             }
         }
         if (perProcess) {
@@ -134,7 +135,7 @@ public final class ClassRewriter implements Opcodes {
         return writer.toByteArray();
     }
 
-    private void rewrite(ClassNode type, MethodNode method, Scope scope, Detail detail) {
+    private void rewrite(ClassNode type, MethodNode method, Scope scope, Detail detail, boolean callback) {
         boolean applicationOrLibrary = scope.compareTo(Scope.LIBRARY) >= 0;
         if (applicationOrLibrary) {
             skipHandlersAfterCrash(method);
@@ -145,7 +146,7 @@ public final class ClassRewriter implements Opcodes {
             synchronizeByBlock(type, method, applicationOrLibrary);
         }
         if (classes.scope(type.name) == Scope.APPLICATION && detail == Detail.FULL) {
-            new PreemptionPoints(handlers, classes, type, method).mark();
+            new PreemptionPoints(handlers, classes, type, method).mark(callback);
         }
         if (applicationOrLibrary && detail == Detail.FULL) {
             polls.mark(method);

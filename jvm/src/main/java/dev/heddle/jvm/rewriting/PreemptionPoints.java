@@ -79,8 +79,13 @@ final class PreemptionPoints implements Opcodes {
         return SpecialCase.CONCURRENT.appliesTo(owner) && !SpecialCase.TIME_VALUE.appliesTo(owner);
     }
 
-    /** Marks the places, and the creation of mutable objects. An initializer is never preempted. */
-    void mark() {
+    /**
+     * Marks the places, and the creation of mutable objects. An initializer is never preempted.
+     *
+     * @param callback true if the method's result goes to a library. The library has no places of its own, so the
+     *     return is the last place at which the result can become stale.
+     */
+    void mark(boolean callback) {
         AbstractInsnNode[] code = method.instructions.toArray();
         BitSet loops = new BitSet();
         for (int i = 0; i < code.length; i++) {
@@ -92,6 +97,9 @@ final class PreemptionPoints implements Opcodes {
             follow(code[i]);
             if (!method.name.equals("<clinit>")) {
                 method.instructions.insertBefore(code[i], before(code[i], loops.get(i)));
+            }
+            if (callback && code[i].getOpcode() >= IRETURN && code[i].getOpcode() <= ARETURN) {
+                method.instructions.insertBefore(code[i], call(Handlers.Fixed.OPERATION, flag(true)));
             }
             if (code[i] instanceof MethodInsnNode call && creates(call)) {
                 method.instructions.insert(call, call(Handlers.Fixed.CREATED, new InsnNode(DUP)));
