@@ -2,6 +2,7 @@ package dev.heddle.probe;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ final class SelectedTests {
 
     private final Map<String, Set<String>> selected = new TreeMap<>();
     private final Map<String, Set<String>> filtered = new HashMap<>();
+    private final Set<String> nestedPrefixes = new HashSet<>();
     private final List<String> unsupported = new ArrayList<>();
 
     /**
@@ -27,6 +29,9 @@ final class SelectedTests {
     void add(String outer, String className, String test, boolean runs) {
         boolean nested = outer != null && className.startsWith(outer + "$");
         String prefix = nested ? className.substring(outer.length() + 1).replace('$', '.') + "." : "";
+        if (nested) {
+            nestedPrefixes.add(prefix);
+        }
         (runs ? selected : filtered).computeIfAbsent(nested ? outer : className, any -> new LinkedHashSet<>())
                 .add(test.equals(UNNAMED) ? UNNAMED : prefix + test);
     }
@@ -43,12 +48,18 @@ final class SelectedTests {
     List<String> names() {
         List<String> names = new ArrayList<>();
         selected.forEach((className, tests) -> {
-            if (tests.contains(UNNAMED) || tests.containsAll(filtered.getOrDefault(className, Set.of()))) {
+            if (tests.contains(UNNAMED)
+                    || !areOfOneNestedClass(tests) && tests.containsAll(filtered.getOrDefault(className, Set.of()))) {
                 names.add(className);
             } else {
                 tests.forEach(test -> names.add(className + "#" + test));
             }
         });
         return names;
+    }
+
+    /** Returns true if a nested class may have been selected by its name, so that no filter has seen the other tests. */
+    private boolean areOfOneNestedClass(Set<String> tests) {
+        return nestedPrefixes.stream().anyMatch(prefix -> tests.stream().allMatch(test -> test.startsWith(prefix)));
     }
 }
