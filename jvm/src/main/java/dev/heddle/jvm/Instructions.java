@@ -266,6 +266,7 @@ public final class Instructions {
                     CallEffect.mayChange(method), place);
         } else {
             accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), place);
+            accesses.noteConcurrentCall(thread, receiver, method, key, place);
         }
     }
 

@@ -5,9 +5,11 @@ import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.AccessNotes;
+import dev.heddle.jvm.race.CallEffect;
 import dev.heddle.jvm.race.NearMisses;
 import dev.heddle.jvm.race.UnsafeObjects;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -99,6 +101,14 @@ final class SharedAccesses {
             SimulatedJvm.runOutside(() -> notes.access(field, variable, writes, place));
         } else if (isNoted(thread)) {
             notes.operation(place);
+        }
+    }
+
+    /** Tells stories of a call, if its receiver is a concurrent collection. */
+    void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String place) {
+        if (isNoted(thread) && isConcurrent(receiver) && !(receiver instanceof Iterator)) {
+            SimulatedJvm.runOutside(() -> notes.access(new Access.OfCall(receiver, receiver, method, key),
+                    receiver.getClass().getName(), CallEffect.mayChange(method), place));
         }
     }
 

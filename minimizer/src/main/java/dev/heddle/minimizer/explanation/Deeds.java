@@ -38,6 +38,7 @@ final class Deeds {
 
     private static final int MOMENT_STEPS = 1_000;
     private static final int MAX_LOG_LENGTH = 240;
+    private static final String SETTING_TIMER = "(start|schedule|set).*";
     private static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
 
     private final AnnotatedExecution execution;
@@ -161,6 +162,7 @@ final class Deeds {
                     && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
             case "calls" -> note.place().isEmpty();
             case "[Consumer", "[Producer" -> note.about().equals("INFO");
+            case "No" -> note.text().startsWith("No default snapshot store");
             case "loses" -> execution.event(step) instanceof Crash;
             case "replies" -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
@@ -207,12 +209,14 @@ final class Deeds {
                                     && execution.task(message.sent() - 1) < 0 ? "itself" : receiver)
                             + (lost ? " (lost on the way)" : ""), receiver, note.site());
         } else if (execution.origin(created).external()) {
-            return with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
+            // The database's answer is created on the caller's thread, but is not the caller's deed.
+            return ((Run) created).task().startsWith("result of ") ? null
+                    : with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
         } else if (note.place().isEmpty()) {
             return null;
         } else if (created instanceof Fire fire) {
             boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));
-            return fires && note.site().callee().matches("(start|schedule|set).*") ? with(note, Kind.WAIT,
+            return fires && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
                     "sets the timer " + fire.timer() + " to " + Sentences.duration(Long.parseLong(note.text()))) : null;
         }
         return !isOwn(created) ? null : switch (((Run) created).task()) {
@@ -243,6 +247,7 @@ final class Deeds {
         ended.getOrDefault(step, List.of()).stream().map(Message::delivery)
                 .filter(lost -> isOwn(lost) && !lost.equals(execution.event(step).delivery()))
                 .map(lost -> lost instanceof Deliver deliver ? deliver.message().words(Sentences::brief)
+                        : lost instanceof Fire fire && isForgotten(fire, step) ? "the timer " + fire.timer()
                         : execution.origin(lost).external() ? '"' + ((Run) lost).task() + '"' : null)
                 .filter(Objects::nonNull).limit(2)
                 .forEach(lost -> deeds.add(plain(Kind.EVENT, "so " + lost + " is lost")));
@@ -252,5 +257,14 @@ final class Deeds {
         if (records > 0) {
             deeds.add(plain(Kind.LOSS, "loses " + Quantity.of(records, "record") + " that it had not synced"));
         }
+    }
+
+    /** Returns true if the owner of a timer runs after a crash, but sets no timer any more. */
+    private boolean isForgotten(Fire timer, int crash) {
+        return execution.origin(timer).site().callee().matches(SETTING_TIMER)
+                && IntStream.range(crash + 1, execution.size()).mapToObj(execution::owner).anyMatch(timer.owner()::equals)
+                && execution.record().messages().stream().filter(later -> later.sent() > crash).map(Message::delivery)
+                        .noneMatch(later -> later instanceof Fire && later.owner().equals(timer.owner())
+                                && execution.origin(later).site().callee().matches(SETTING_TIMER));
     }
 }

@@ -4,6 +4,7 @@ import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
@@ -48,6 +49,7 @@ final class Relevance {
     private static final double IMPORTANT = 4;
     private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
+    private static final Pattern ARGUMENT = Pattern.compile("\\(\"([^\"]{3,})\"\\)");
     private static final Pattern QUOTED = Pattern.compile("(?<!\\S)\"(.+?)\" (\\(|was )");
 
     private final Sentences sentences;
@@ -105,6 +107,7 @@ final class Relevance {
     /** Adds the commands and faults, the losses, and all that a passing execution lacks. */
     void addLandmarks(Set<String> usual) {
         addStashes();
+        addLastWrites();
         double ofFault = 2;
         double ofCommand = 0.9;
         int nextChange = -1;
@@ -160,6 +163,12 @@ final class Relevance {
 
     /** Adds the steps that handle the subject of a violation such as {@code "o7" was never published}. */
     void addMentions(Violation violation) {
+        for (int step = 0; step < relevance.length; step++) {
+            boolean stores = sentences.of(step).deeds().stream().filter(deed -> deed.kind() == Kind.WRITE)
+                    .flatMap(deed -> ARGUMENT.matcher(deed.text()).results())
+                    .anyMatch(argument -> violation.detail().contains(argument.group(1)));
+            raise(step, stores ? NOVEL : 0);
+        }
         QUOTED.matcher(violation.detail()).results().limit(2).forEach(quoted -> {
             Predicate<String> names =
                     Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate();
@@ -170,6 +179,19 @@ final class Relevance {
                 }
             }
         });
+    }
+
+    /** Adds a node's last write to a database before each crash or failed call, which shows how far it had come. */
+    private void addLastWrites() {
+        Map<String, Integer> lastWrites = new HashMap<>();
+        for (int step = 0; step < relevance.length; step++) {
+            String node = execution.step(step).nodeName();
+            if (execution.event(step) instanceof Crash || execution.has(step, Kind.FAILED_CALL)) {
+                raise(lastWrites.getOrDefault(node, -1), 1);
+            } else if (variables(step, Kind.WRITE).stream().anyMatch(about -> about.startsWith(Note.TABLE))) {
+                lastWrites.put(node, step);
+            }
+        }
     }
 
     /** Adds the next step of each actor that has stashed a message, which might have unstashed it. */

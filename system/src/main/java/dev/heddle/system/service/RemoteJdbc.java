@@ -2,6 +2,9 @@ package dev.heddle.system.service;
 
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.system.service.SqlText.Effect;
 import java.lang.reflect.InvocationHandler;
@@ -10,6 +13,8 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -34,6 +39,8 @@ final class RemoteJdbc implements InvocationHandler {
     private final Object connection;
     /** The application's text of a prepared statement, or an empty text. */
     private final String prepared;
+    /** The texts and integers among the parameters that were set since the last execution; only for stories. */
+    private final List<String> values = new ArrayList<>();
 
     private RemoteJdbc(RemoteSession session, Object real, Object connection, String prepared) {
         this.session = session;
@@ -78,6 +85,10 @@ final class RemoteJdbc implements InvocationHandler {
         } else if (name.equals("close") && connection == null) {
             session.transactionEnded();
         }
+        if (StepNotes.current() != null && !prepared.isEmpty() && name.startsWith("set") && arguments.length > 1
+                && !name.equals("setNull")) {
+            remember(arguments[1]);
+        }
         boolean travels = name.startsWith("execute") || name.equals("commit") || name.equals("rollback");
         boolean takesSql = travels || name.startsWith("prepare") || name.equals("addBatch");
         String sql = prepared;
@@ -112,8 +123,30 @@ final class RemoteJdbc implements InvocationHandler {
 
     private Object exchange(Method method, Object[] arguments, String sql) throws Throwable {
         boolean namesSavepoint = connection == null && arguments != null;
-        return session.exchange(sql, namesSavepoint ? Effect.BACK_TO_SAVEPOINT : SqlText.effect(sql),
-                () -> run(method, arguments, sql));
+        String shown = values.isEmpty() ? "" : " with (" + Excerpt.ofValue(String.join(", ", values)) + ")";
+        values.clear();
+        return session.exchange(sql, namesSavepoint ? Effect.BACK_TO_SAVEPOINT : SqlText.effect(sql), () -> {
+            Object result = run(method, arguments, sql);
+            note(sql, shown);
+            return result;
+        });
+    }
+
+    /** Tells stories of a statement that has run, so that they can lead from a query to the writes before it. */
+    private static void note(String sql, String shownValues) {
+        StepNotes notes = StepNotes.current();
+        if (notes != null) {
+            String summary = SqlText.summary(sql);
+            notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION,
+                    "runs \"" + summary + '"' + shownValues,
+                    summary.contains(" ") ? Note.TABLE + summary.replaceAll(".* ", "") : "");
+        }
+    }
+
+    private void remember(Object parameter) {
+        if (parameter instanceof String || parameter instanceof Integer || parameter instanceof Long) {
+            values.add(parameter.toString());
+        }
     }
 
     /** Prepares a statement. H2 reports some failures now that a remote database would report on execution. */
