@@ -9,7 +9,10 @@ final class SecretScanner {
     private static final Pattern SEPARATOR = Pattern.compile("(?:\\\\*+[\"'] *+(?:[:=]|->|,(?= *[\"']))"
             + "|(?:: String)? *+=(?![=>])|: | -> ) *+(?<quote>\"\"\"|\\\\*+[\"'])?");
 
-    private static final Pattern URL_PASSWORD = Pattern.compile("://[^\\s/:\"',]*+:([^\\s/\"']+)@");
+    /** The password before the host of a URL. A port with parameters is no password, even if they contain an @. */
+    private static final Pattern URL_PASSWORD =
+            Pattern.compile("://[^\\s/:\"',]*+:(?!\\d++[;?][\\w.-]++=)([^\\s/\"']+)@");
+
     private static final Pattern SCHEME = Pattern.compile(SecretKind.SCHEME);
 
     /** The end of a field of an object or a map. Its value may have spaces. */

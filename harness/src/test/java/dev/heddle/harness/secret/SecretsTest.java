@@ -35,6 +35,7 @@ class SecretsTest {
                 GET /seats?token=«ghp_0123456789»&seat=7
                 cannot reach postgres://ann:«p@ss»@db:5432/shop?password=«abc»&ssl=true
                 jdbc:sqlserver://db;password=«abc»;user=ann
+                jdbc:sqlserver://db:1433;user=ann;password=«p@ssword»;encrypt=true
                 sasl.jaas.config="«Plain required user_ann=\\"abc\\";»"
                 PlainLoginModule required username="ann" password='«abc»';
                 uses ssl.key.password = «abc» for n1
@@ -50,6 +51,7 @@ class SecretsTest {
                 Payment[authorization=APPROVED, password=null, secrets=[], pwd=, requirePassword=true]
                 password-timeout=5s, the password is wrong at Password.java:12
                 akka://shop@n1:2551/user/a http://n1:8080/ann@example.com
+                http://n1:8080?to=ann@example.com
                 Login[password=MAS…
                 """);
     }
