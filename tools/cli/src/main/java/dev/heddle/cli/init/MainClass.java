@@ -24,8 +24,8 @@ record MainClass(Path module, String packageName, String simpleName) {
     private static final Pattern TOKEN = Pattern.compile("""
               (?<open>\\{) | (?<close>})
             | ^package \\s+ (?!object\\s) (?<package>[\\w.]+)
-            | (?<![\\w.]) (?:class|interface|enum|record) \\s+ (?<type>\\w+)
-            | ^(?:\\S+\\h+)? object \\s+ (?<object>\\w+)
+            | (?<![\\w.]) (?:class|interface|enum|record|trait) \\s+ (?<type>\\w+)
+            | ^(?:[^\\s{}]+\\h+)* object \\s+ (?<object>\\w+)
             | ^@main \\s+ def \\s+ (?<function>\\w+)
             | \\b(?<javaMain>static) [\\w\\s]+ void \\s+ main \\s* \\( \\s* (?:final\\s+)? String [\\w\\s]* [\\[.]
             | \\b(?<scalaMain>def) \\s+ main \\s* \\( \\s* \\w+ \\s* : \\s* Array
@@ -41,7 +41,7 @@ record MainClass(Path module, String packageName, String simpleName) {
         List<MainClass> found = new ArrayList<>();
         Path sources = project.resolve(module).resolve("src/main");
         try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
-            for (Path file : files.filter(path -> path.toString().matches(".*\\.(java|scala)")).sorted().toList()) {
+            for (Path file : files.filter(MainClass::isSource).sorted().toList()) {
                 // Unlike readString, this accepts a comment in another encoding.
                 found.addAll(parse(module, new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
             }
@@ -52,6 +52,10 @@ record MainClass(Path module, String packageName, String simpleName) {
             }
         }
         return found;
+    }
+
+    private static boolean isSource(Path path) {
+        return path.toString().matches(".*\\.(java|scala)") && Files.isRegularFile(path);
     }
 
     private static boolean mayBeModule(Path path) {
@@ -72,11 +76,12 @@ record MainClass(Path module, String packageName, String simpleName) {
                 depth++;
             } else if (token.group("close") != null) {
                 depth--;
-                object = depth == 0 ? null : object;
             } else if (token.group("package") != null) {
                 packages.add(token.group("package"));
             } else if (depth == 0 && token.group("type") != null) {
                 type = token.group("type");
+                // In Scala 3, an object needs no braces, and the indented types are its members.
+                object = isIndented(code, token.start()) ? object : null;
             } else if (depth == 0 && token.group("object") != null) {
                 object = token.group("object");
             } else if (token.group("function") != null) {
@@ -89,5 +94,9 @@ record MainClass(Path module, String packageName, String simpleName) {
         }
         return names.stream().filter(name -> name != null).distinct()
                 .map(name -> new MainClass(module, String.join(".", packages), name)).toList();
+    }
+
+    private static boolean isIndented(String code, int index) {
+        return Character.isWhitespace(code.charAt(code.lastIndexOf('\n', index) + 1));
     }
 }

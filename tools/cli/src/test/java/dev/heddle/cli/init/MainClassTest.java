@@ -16,6 +16,9 @@ class MainClassTest {
             [a.b.C] | package a~package b~object C {~  object D {}~  def main(x: Array[String]): Unit = {}~}
             [B, C]  | object B extends App {}~object C extends Log with App
             [B]     | object B:~  case class C()~  object D~  def main(x: Array[String]) = ()
+            [B]     | object B:~  import a.{C, D}~  def main(x: Array[String]) = ()
+            []      | object B:~  val c = 1~trait C:~  def main(x: Array[String]) = ()
+            [C]     | object B {}~private[a] final object C extends App
             [a.run] | package a~@main def run() = ()
             []      | object B {}~class C { def main(x: Array[String]) = () }
             """)
