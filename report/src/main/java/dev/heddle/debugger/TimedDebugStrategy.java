@@ -16,22 +16,19 @@ import java.util.List;
 final class TimedDebugStrategy implements DebugStrategy {
     private final List<Event> events;
     private final ScheduleReplay replay;
-    private final Strategy fuzzer;
-    private final int fuzzFrom;
-    private final int lastStep;
-    private int fuzzStepsLeft;
-    private int fuzzedSteps;
+    private final FuzzedSteps fuzzed;
+    private final StepRange range;
     /** The world's count of steps when the execution began, or -1 before that. */
     private long firstStep = -1;
 
-    private TimedDebugStrategy(
-            List<Event> events, int exact, Strategy fuzzer, int fuzzFrom, int fuzzSteps, int lastStep) {
+    /** The step after which the fuzzer begins, and the last step to run. */
+    private record StepRange(int fuzzFrom, int last) {}
+
+    private TimedDebugStrategy(List<Event> events, int exact, FuzzedSteps fuzzed, StepRange range) {
         this.events = events;
         replay = new ScheduleReplay(events, exact);
-        this.fuzzer = fuzzer;
-        this.fuzzFrom = fuzzFrom;
-        fuzzStepsLeft = fuzzSteps;
-        this.lastStep = lastStep;
+        this.fuzzed = fuzzed;
+        this.range = range;
     }
 
     /**
@@ -41,12 +38,13 @@ final class TimedDebugStrategy implements DebugStrategy {
      * @param lastStep the number of the last step to run
      */
     static TimedDebugStrategy following(List<Event> events, int exact, int lastStep) {
-        return new TimedDebugStrategy(events, exact, null, 0, 0, lastStep);
+        return new TimedDebugStrategy(events, exact, FuzzedSteps.none(), new StepRange(0, lastStep));
     }
 
     /** Returns a replay in which {@code fuzzer} chooses the steps that follow step {@code fuzzFrom}. */
     static TimedDebugStrategy exploring(List<Event> events, Strategy fuzzer, int fuzzFrom, int fuzzSteps) {
-        return new TimedDebugStrategy(events, 0, fuzzer, fuzzFrom, fuzzSteps, Integer.MAX_VALUE);
+        return new TimedDebugStrategy(
+                events, 0, new FuzzedSteps(fuzzer, fuzzSteps), new StepRange(fuzzFrom, Integer.MAX_VALUE));
     }
 
     @Override
@@ -54,13 +52,8 @@ final class TimedDebugStrategy implements DebugStrategy {
         // The steps of a fair end between two rounds are chosen elsewhere, and count as well.
         firstStep = firstStep < 0 ? world.history().steps() : firstStep;
         long steps = world.history().steps() - firstStep;
-        Action action = null;
-        if (steps >= fuzzFrom && fuzzStepsLeft > 0 && !world.fairEnd().begun()) {
-            action = fuzzer.choose(world);
-            fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;
-            fuzzedSteps += action == null ? 0 : 1;
-        }
-        if (action == null && steps < lastStep) {
+        Action action = steps >= range.fuzzFrom && !world.fairEnd().begun() ? fuzzed.choose(world) : null;
+        if (action == null && steps < range.last) {
             action = replay.choose(world);
         }
         return action;
@@ -78,7 +71,7 @@ final class TimedDebugStrategy implements DebugStrategy {
 
     @Override
     public int fuzzedSteps() {
-        return fuzzedSteps;
+        return fuzzed.count();
     }
 
     @Override

@@ -14,11 +14,9 @@ import java.util.List;
 /** The debugger's strategy in asynchronous time, whose schedules list every choice. */
 final class UntimedDebugStrategy implements DebugStrategy {
     private final List<Event> exact;
-    private final Strategy fuzzer;
+    private final FuzzedSteps fuzzed;
     private final List<Event> rest;
     private final List<TimelineEntry> entries = new ArrayList<>();
-    private int fuzzStepsLeft;
-    private int fuzzedSteps;
     private int nextExact;
     private int nextRest;
     private int steps;
@@ -31,9 +29,8 @@ final class UntimedDebugStrategy implements DebugStrategy {
      */
     UntimedDebugStrategy(List<Event> exact, Strategy fuzzer, int fuzzSteps, List<Event> rest) {
         this.exact = exact;
-        this.fuzzer = fuzzer;
         this.rest = rest;
-        fuzzStepsLeft = fuzzer == null ? 0 : fuzzSteps;
+        fuzzed = fuzzer == null ? FuzzedSteps.none() : new FuzzedSteps(world -> fuzz(fuzzer, world), fuzzSteps);
     }
 
     /** Follows events exactly, and nothing after them. */
@@ -48,7 +45,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
         } else if (nextExact < exact.size()) {
             return followed(world);
         }
-        Action action = fuzzStepsLeft > 0 ? fuzz(world) : null;
+        Action action = fuzzed.choose(world);
         return action == null ? fromRest(world) : action;
     }
 
@@ -65,15 +62,13 @@ final class UntimedDebugStrategy implements DebugStrategy {
         return action;
     }
 
-    private Action fuzz(World world) {
+    private Action fuzz(Strategy fuzzer, World world) {
         Action action = fuzzer.choose(world);
         // Strategies boot every node first, but some are up already.
         for (int i = 0; i < world.size() && action instanceof ExternalAction event && !event.possible(world); i++) {
             action = fuzzer.choose(world);
         }
-        fuzzStepsLeft = action == null ? 0 : fuzzStepsLeft - 1;
         if (action != null) {
-            fuzzedSteps++;
             done(action.toEvent());
         }
         return action;
@@ -108,7 +103,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
 
     @Override
     public int fuzzedSteps() {
-        return fuzzedSteps;
+        return fuzzed.count();
     }
 
     @Override
