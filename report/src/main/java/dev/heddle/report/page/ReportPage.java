@@ -1,5 +1,7 @@
 package dev.heddle.report.page;
 
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Verb;
 import dev.heddle.report.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ public record ReportPage(List<RecordedExecution> executions, String replay, Stri
         Json data = new Json()
                 .put("replay", replay)
                 .put("campaign", campaign)
+                .put("faultVerbs", Faults.ALL.stream().flatMap(kind -> kind.verbs().stream()).map(Verb::word).toList())
                 .put("executions", executions.stream().map(RecordedExecution::json).toList());
         return Document.filled("page.html", Map.of(
                 "@policy@", Document.policy(script, style),

@@ -1,9 +1,12 @@
 // The space-time diagram. Only the visible part is drawn.
 
 const SVG = "http://www.w3.org/2000/svg";
-const BLOCK = 64;
+/** The number of steps in each block of the index by which the visible messages are found. */
+const BLOCK_STEPS = 64;
 /** The height of a step that has no text: a minor step, or one in a quiet period. */
-const QUIET = 2;
+const QUIET_PIXELS = 2;
+/** The class of a step, by its mark from Execution.relations. */
+const RELATIONS = ["beside", "past", "future", "chosen"];
 
 function svg(name, attributes, parent) {
   const element = document.createElementNS(SVG, name);
@@ -30,24 +33,23 @@ function ruler(font) {
 }
 
 class Diagram {
-  constructor(execution, listener) {
+  constructor(execution) {
     this.execution = execution;
-    this.listener = listener;
     this.scroll = document.getElementById("scroll");
     this.canvas = document.getElementById("canvas");
     this.lines = document.getElementById("lines");
     this.rows = document.getElementById("rows");
     this.names = document.getElementById("names");
     this.marks = new Uint8Array(execution.count + 1);
-    this.blocks = Array.from({length: Math.ceil((execution.count + 1) / BLOCK) + 1}, () => []);
+    this.blocks = Array.from({length: Math.ceil((execution.count + 1) / BLOCK_STEPS) + 1}, () => []);
     execution.messages.filter(message => message.kind === "message" && !message.internal)
       .forEach(message => this.#index(message));
     this.measure();
   }
 
   #index(message) {
-    const last = Math.floor((message.ended || message.sent) / BLOCK);
-    for (let block = Math.floor(message.sent / BLOCK); block <= last; block++) {
+    const last = Math.floor((message.ended || message.sent) / BLOCK_STEPS);
+    for (let block = Math.floor(message.sent / BLOCK_STEPS); block <= last; block++) {
       this.blocks[block].push(message);
     }
   }
@@ -77,7 +79,7 @@ class Diagram {
     this.tops = new Float64Array(this.execution.count + 2);
     for (let number = 1; number <= this.execution.count; number++) {
       if (this.execution.step(number).quiet) {
-        this.tops[number + 1] = this.tops[number] + QUIET;
+        this.tops[number + 1] = this.tops[number] + QUIET_PIXELS;
         continue;
       }
       const texts = this.#texts(this.execution.step(number));
@@ -132,7 +134,8 @@ class Diagram {
       const y = upwards ? height - 6 : 19;
       const text = svg("text", {x, y, "text-anchor": upwards ? "start" : "middle",
         ...(upwards ? {transform: `rotate(-90 ${x} ${y})`} : {}),
-        class: "name" + (lane.client ? " client" : "") + (this.execution.violation?.nodes.includes(lane.name) ? " guilty" : "")},
+        class: "name" + (lane.client ? " client" : "")
+          + (this.execution.violation?.nodes.includes(lane.name) ? " guilty" : "")},
       this.names);
       text.textContent = lane.name.length <= 30 ? lane.name : "…" + lane.name.slice(-29);
       svg("title", {}, text).textContent = lane.name;
@@ -177,7 +180,7 @@ class Diagram {
     const [bands, lives, arrows, dots] = layers;
     this.#drawLives(first, last, lives);
     const seen = new Set();
-    for (let block = Math.floor(first / BLOCK); block <= Math.floor(last / BLOCK); block++) {
+    for (let block = Math.floor(first / BLOCK_STEPS); block <= Math.floor(last / BLOCK_STEPS); block++) {
       for (const message of this.blocks[block] || []) {
         if (!seen.has(message.id) && message.sent <= last && (message.ended || message.sent + 1) >= first) {
           seen.add(message.id);
@@ -196,7 +199,8 @@ class Diagram {
       const start = Math.max(from, first - 1);
       const end = Math.min(to, last + 1);
       if (start < end) {
-        svg("line", {x1: this.x(lane), x2: this.x(lane), y1: this.y(start), y2: this.y(end), class: "life " + kind}, layer);
+        svg("line", {x1: this.x(lane), x2: this.x(lane), y1: this.y(start), y2: this.y(end),
+          class: "life " + kind}, layer);
       }
     };
     this.execution.columns.forEach((lane, i) => {
@@ -207,14 +211,14 @@ class Diagram {
       const lives = this.execution.lives[i];
       line(i, 0, lives.length > 0 ? lives[0].from : this.execution.count + 1, "unborn");
       lives.forEach((life, k) => {
-        line(i, life.from, k + 1 < lives.length ? lives[k + 1].from : this.execution.count + 1, life.up ? "up" : "down");
+        line(i, life.from, lives[k + 1]?.from ?? this.execution.count + 1, life.up ? "up" : "down");
       });
     });
   }
 
   #relation(message) {
-    if (this.message === message.id || message.fate === "delivered" && this.step === message.ended && this.message === null
-        && this.execution.step(message.ended).message === message.id) {
+    if (this.message === message.id || message.fate === "delivered" && this.step === message.ended
+        && this.message === null && this.execution.step(message.ended).message === message.id) {
       return "chosen";
     }
     const sent = this.marks[message.sent];
@@ -231,8 +235,9 @@ class Diagram {
     let x2 = this.x(to);
     let y2 = this.y(message.ended || message.sent + 0.7);
     const arrived = message.fate === "delivered";
-    let share = arrived ? 1 : message.ended ? 0.75 : 0.4;
-    const group = svg("g", {class: `message ${message.fate} ${this.#relation(message)}`, "data-message": message.id}, layer);
+    const share = arrived ? 1 : message.ended ? 0.75 : 0.4;
+    const group = svg("g", {class: `message ${message.fate} ${this.#relation(message)}`,
+      "data-message": message.id}, layer);
     let path;
     if (from === to) {
       const out = x1 + Math.min(16, this.gap * 0.4);
@@ -261,9 +266,10 @@ class Diagram {
 
   #drawStep(step, bands, dots) {
     const y = this.y(step.step);
-    const kind = ["past", "future", "chosen"][this.marks[step.step] - 1] || "beside";
+    const kind = RELATIONS[this.marks[step.step]];
     if (step.cuts) {
-      const bar = svg("rect", {x: 1, y: this.tops[step.step], width: 4, height: this.#height(step.step), class: "cut-bar"}, bands);
+      const bar = svg("rect", {x: 1, y: this.tops[step.step], width: 4, height: this.#height(step.step),
+        class: "cut-bar"}, bands);
       svg("title", {}, bar).textContent = "cut: " + step.cuts.join(", ");
     }
     for (const answer of step.answers || []) {
@@ -274,7 +280,8 @@ class Diagram {
       this.#head(to + (from > to ? -4 : 4), y, from > to ? Math.PI : 0, group);
     }
     if (step.lane === null) {
-      svg("line", {x1: this.gutter, x2: this.right, y1: y, y2: y, class: `band ${FAULTS.has(step.kind) ? "fault" : ""} ${kind}`}, bands);
+      svg("line", {x1: this.gutter, x2: this.right, y1: y, y2: y,
+        class: `band ${FAULTS.has(step.kind) ? "fault" : ""} ${kind}`}, bands);
       return;
     }
     const x = this.x(this.execution.column(step.lane, step));
@@ -320,7 +327,7 @@ class Diagram {
 
   #row(step) {
     const number = step.step;
-    const relation = ["past", "future", "chosen"][this.marks[number] - 1] || "beside";
+    const relation = RELATIONS[this.marks[number]];
     const row = html("div", `row ${relation}`);
     row.id = "row-" + number;
     row.dataset.step = number;

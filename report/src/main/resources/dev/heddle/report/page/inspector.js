@@ -14,17 +14,22 @@ class Inspector {
     const step = this.execution.step(number);
     const parts = document.createDocumentFragment();
     const title = html("h2", null, null, parts);
-    html("span", "overline", `Step ${number} of ${this.execution.count}` + (step.time ? `, at ${step.time}` : ""), title);
+    const time = step.time ? `, at ${step.time}` : "";
+    html("span", "overline", `Step ${number} of ${this.execution.count}${time}`, title);
     html("span", null, step.words, title);
-    if (this.execution.difference?.step === number) { parts.append(this.#wrong(this.execution.difference, step)); }
+    if (this.execution.difference?.step === number) {
+      parts.append(this.#difference(this.execution.difference, step));
+    }
     const violation = this.execution.violation;
     if (violation && (number === this.execution.count || number === this.execution.violating)) {
-      parts.append(this.#broken(violation, number));
+      parts.append(this.#violation(violation, number));
     }
-    const message = messageId === null ? this.execution.handed(step) : this.execution.messages[messageId];
-    if (message && !(message.kind === "task" && message.text === "resume")) { parts.append(this.#message(message, number)); }
-    const did = this.#did(step);
-    if (did.childElementCount > 1) { parts.append(did); }
+    const message = messageId === null ? this.execution.delivery(step) : this.execution.messages[messageId];
+    if (message && !(message.kind === "task" && message.text === "resume")) {
+      parts.append(this.#message(message, number));
+    }
+    const effects = this.#effects(step);
+    if (effects.childElementCount > 1) { parts.append(effects); }
     parts.append(this.#states(number));
     this.panel.replaceChildren(parts);
   }
@@ -36,7 +41,7 @@ class Inspector {
     return link;
   }
 
-  #wrong(difference, step) {
+  #difference(difference, step) {
     const card = html("section", "card wrong");
     html("h3", null, "It first goes wrong here", card);
     const lines = html("dl", "pair", null, card);
@@ -69,7 +74,7 @@ class Inspector {
     return card;
   }
 
-  #broken(violation, number) {
+  #violation(violation, number) {
     const card = html("section", "card broken");
     const stuck = number === violation.stuckSince && number !== this.execution.count;
     html("h3", null, stuck ? `Nothing after this step changes ${violation.nodes.join(", ") || "any node"}`
@@ -88,7 +93,8 @@ class Inspector {
   #message(message, number) {
     const card = html("section", "card");
     const title = {message: "The message", timer: "The timer", task: "The task"}[message.kind];
-    html("h3", null, message.kind === "message" ? `${title} ${message.from} → ${message.to}` : `${title} of ${message.to}`, card);
+    html("h3", null, message.kind === "message" ? `${title} ${message.from} → ${message.to}`
+      : `${title} of ${message.to}`, card);
     html("pre", "contents", message.text, card).tabIndex = 0;
     const line = html("p", null, message.kind === "message" ? "Sent at step " : "Set at step ", card);
     this.#link(message.sent, line);
@@ -107,7 +113,7 @@ class Inspector {
     return card;
   }
 
-  #did(step) {
+  #effects(step) {
     const card = html("section", "card");
     html("h3", null, "Effects", card);
     const changes = (step.changes || []).filter(change => change.before !== null);
@@ -122,7 +128,8 @@ class Inspector {
       });
     }
     if (step.suspended) {
-      html("p", null, step.preemptedAt ? `The code is preempted at ${step.preemptedAt}, and others run.` : "The code waits.", card);
+      html("p", null, step.preemptedAt ? `The code is preempted at ${step.preemptedAt}, and others run.`
+        : "The code waits.", card);
     }
     const sent = (step.sent || []).map(id => this.execution.messages[id]);
     if (sent.length > 0) {
@@ -130,14 +137,18 @@ class Inspector {
       sent.slice(0, 50).forEach(message => this.#sent(message, list));
       if (sent.length > 50) { html("li", null, `and ${sent.length - 50} more`, list); }
     }
-    (step.answers || []).forEach(answer => html("p", null, `${answer.from} answers ${answer.client}: ${clipped(answer.text, 300)}`, card));
+    (step.answers || []).forEach(answer =>
+      html("p", null, `${answer.from} answers ${answer.client}: ${clipped(answer.text, 300)}`, card));
     const log = (step.log || []).filter(line => line.level !== STACK);
     if (log.length > 0) {
       html("pre", "contents log", log.map(line => `${line.source} ${line.level} ${line.text}`).join("\n"), card);
     }
     if (step.uncaught) { html("pre", "contents fault", step.uncaught, card); }
     if (step.cuts) { html("p", "fault", "Cut: " + step.cuts.join(", "), card); }
-    if (step.byRule && !this.execution.timed) { html("p", "quiet", "This step follows automatically: the faults have stopped, and everything is delivered in order.", card); }
+    if (step.byRule && !this.execution.timed) {
+      html("p", "quiet",
+        "This step follows automatically: the faults have stopped, and everything is delivered in order.", card);
+    }
     return card;
   }
 

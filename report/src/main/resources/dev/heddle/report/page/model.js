@@ -1,14 +1,13 @@
 // The data of the page, and everything that is derived from them.
 
 const data = JSON.parse(document.getElementById("data").textContent);
-const FAULTS = new Set(["crash", "cut", "sever", "partition", "reset", "drop", "duplicate", "corrupt", "throw",
-  "storage-error", "skew", "delay", "pause", "shutdown", "slow-service", "reserve",
-  "fail-call", "upgrade", "roll-back"]);
+/** The kinds of steps that begin a fault, without those that end one. */
+const FAULTS = new Set(data.faultVerbs.filter(verb => !["recover", "heal", "add"].includes(verb)));
 const MAX_ACTOR_COLUMNS = 8;
 
 /** Returns the kind of a message: the text before its payload. */
 function kindOf(text) {
-  const end = text.search(/[{ (]/);
+  const end = text.search(/[ {([<]/);
   return end < 0 ? text : text.slice(0, end);
 }
 
@@ -47,7 +46,7 @@ class Execution {
     this.lives = this.lanes.map(() => []);
     this.fields = new Map(this.lanes.map(lane => [lane.name, new Map()]));
     this.repeats = new Map();
-    this.steps.forEach(step => this.#take(step));
+    this.steps.forEach(step => this.#index(step));
     this.story.failing.filter(line => line.step <= this.count).forEach(line => { this.step(line.step).line = line; });
     this.steps.forEach(step => this.#describe(step));
     /** The vertical lines of the diagram: the lanes, followed by the actors that have a line of their own. */
@@ -57,13 +56,13 @@ class Execution {
 
   /** Gives a step its actor and the story's words. */
   #describe(step) {
-    const handed = this.handed(step);
-    step.actor = step.line?.actor ?? this.actors.get(handed?.to);
+    const delivery = this.delivery(step);
+    step.actor = step.line?.actor ?? this.actors.get(delivery?.to);
     step.quiet &&= !step.line?.told;
     if (step.line) {
       step.words = step.line.text;
-    } else if (step.kind === "run" && handed) {
-      step.words = `${step.actor} ${/^resume( at |$)/.test(handed.text) ? "goes on" : "runs " + handed.text}`;
+    } else if (step.kind === "run" && delivery) {
+      step.words = `${step.actor} ${/^resume( at |$)/.test(delivery.text) ? "goes on" : "runs " + delivery.text}`;
     }
   }
 
@@ -76,13 +75,13 @@ class Execution {
 
   /** Returns the column of a sender or receiver. If it acts in the given step, that is the column of the step. */
   column(address, step) {
-    const acts = step && (address === step.lane || address === this.handed(step)?.to);
+    const acts = step && (address === step.lane || address === this.delivery(step)?.to);
     const name = acts ? step.actor : this.actors.get(address);
     const own = this.columns.findIndex(column => column.actor && column.name === name);
     return own >= 0 ? own : this.lane(address);
   }
 
-  #take(step) {
+  #index(step) {
     (step.causes || []).forEach(cause => this.effects[cause - 1].push(step.step));
     const lane = step.lane === null ? -1 : this.indexes.get(step.lane);
     if (lane >= 0) {
@@ -100,7 +99,7 @@ class Execution {
       }
       own.get(change.field).push({step: step.step, value: change.after, before: change.before});
     }
-    const message = this.handed(step);
+    const message = this.delivery(step);
     if (message && message.kind === "message" && step.kind === "deliver") {
       const key = JSON.stringify([message.from, message.to, message.text]);
       const earlier = this.repeats.get(key) || [];
@@ -114,7 +113,7 @@ class Execution {
   }
 
   /** Returns the message, timer or task that a step acts on, or undefined. */
-  handed(step) {
+  delivery(step) {
     return step.message === undefined ? undefined : this.messages[step.message];
   }
 
@@ -177,8 +176,8 @@ class Execution {
 
   /** Returns the step and, if it has the violation, the last step of each violating node. */
   end(number) {
-    const guilty = number === this.count && this.violation ? this.violation.nodes : [];
-    const lasts = guilty.map(name => this.onLane[this.indexes.get(name)]?.at(-1));
+    const violators = number === this.count && this.violation ? this.violation.nodes : [];
+    const lasts = violators.map(name => this.onLane[this.indexes.get(name)]?.at(-1));
     return [...new Set([number, ...lasts.filter(last => last !== undefined)])];
   }
 

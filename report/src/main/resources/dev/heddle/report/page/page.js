@@ -16,7 +16,7 @@ const page = {
   /** Shows an execution at a step; by default at the one that leads to the violation. */
   open(execution, from = 0) {
     this.execution = execution;
-    this.diagram = new Diagram(execution, this);
+    this.diagram = new Diagram(execution);
     this.inspector = new Inspector(execution, this);
     $("slider").max = execution.count;
     headline(execution);
@@ -28,17 +28,19 @@ const page = {
 
   /** Selects a step. */
   select(number, message = null) {
+    if (this.execution.count === 0) { return; }
     this.step = Math.max(1, Math.min(this.execution.count, number));
     this.message = message;
-    this.look(this.step, message);
+    this.highlight(this.step, message);
     this.inspector.show(this.step, message);
     this.diagram.reveal(this.step);
     this.story.show(this.step);
     this.timeline?.show(this.step);
     $("slider").value = this.step;
-    $("slider").setAttribute("aria-valuetext", `step ${this.step}: ${clipped(this.execution.step(this.step).words, 200)}`);
+    const words = clipped(this.execution.step(this.step).words, 200);
+    $("slider").setAttribute("aria-valuetext", `step ${this.step}: ${words}`);
     $("position").textContent = `${this.step} / ${this.execution.count}`;
-    $("spoken").textContent = `Step ${this.step}: ${clipped(this.execution.step(this.step).words, 200)}`;
+    $("spoken").textContent = `Step ${this.step}: ${words}`;
   },
 
   /** Selects a step, and scrolls from the timeline to the messages. */
@@ -54,14 +56,10 @@ const page = {
 
   /** Highlights everything related to a message under the pointer; null returns to the selection. */
   hover(message) {
-    if (message === null) {
-      this.look(this.step, this.message);
-    } else {
-      this.look(this.step, message.id);
-    }
+    this.highlight(this.step, message?.id ?? this.message);
   },
 
-  look(step, messageId) {
+  highlight(step, messageId) {
     const message = messageId === null ? null : this.execution.messages[messageId];
     const marks = message === null ? this.execution.relations(this.execution.end(step), [step])
       : this.execution.relations([message.sent], message.fate === "delivered" ? [message.ended] : []);
@@ -70,6 +68,7 @@ const page = {
 
   /** Selects the next or previous step in the same column of the diagram. */
   along(direction) {
+    if (this.execution.count === 0) { return; }
     const column = step => step.lane === null ? NaN : this.execution.column(step.lane, step);
     const selected = column(this.execution.step(this.step));
     const own = this.execution.steps.filter(step => column(step) === selected).map(step => step.step);
@@ -85,9 +84,10 @@ function headline(execution) {
   document.title = title + " – Heddle report";
   $("headline").textContent = title;
   document.body.classList.toggle("passed", !execution.violation);
-  $("detail").textContent = execution.violation ? execution.violation.detail : "Every invariant held in this execution.";
+  $("detail").textContent = execution.violation?.detail ?? "Every invariant held in this execution.";
   $("origin").textContent = ["Heddle report", run.target + (run.bugs.length > 0 ? " with " + run.bugs.join(", ") : ""),
-    counted(run.lanes.filter(lane => lane.kind === "node").length, "node", "nodes"), run.network, `seed ${run.seed}`].join(" · ");
+    counted(run.lanes.filter(lane => lane.kind === "node").length, "node", "nodes"),
+    run.network, `seed ${run.seed}`].join(" · ");
   const first = $("first");
   first.hidden = !execution.violation || execution.told.length > 0;
   first.replaceChildren();
@@ -96,8 +96,7 @@ function headline(execution) {
   link.type = "button";
   link.addEventListener("click", () => page.select(target));
   if (execution.count > 0) { first.append(": " + execution.step(target).words + "."); }
-  $("sizes").textContent = executions
-    .map(f => `${f.name}: ${size(f)}`).join(" · ");
+  $("sizes").textContent = executions.map(each => `${each.name}: ${size(each)}`).join(" · ");
 }
 
 /** Returns the text that introduces the initially selected step. */
@@ -165,15 +164,14 @@ $("back").addEventListener("click", () => page.select(page.step - 1));
 $("forth").addEventListener("click", () => page.select(page.step + 1));
 $("to-last").addEventListener("click", () => page.select(page.execution.count));
 
-
 /** Returns the arrow under the pointer, if there is one; otherwise a click selects the row. */
-function under(event) {
+function arrowAt(event) {
   return document.elementsFromPoint(event.clientX, event.clientY).map(element => element.closest("[data-message]"))
     .find(group => group !== null);
 }
 
 $("scroll").addEventListener("click", event => {
-  const group = under(event);
+  const group = arrowAt(event);
   const row = event.target.closest("[data-step]");
   if (group) {
     page.pick(page.execution.messages[Number(group.dataset.message)]);
@@ -184,7 +182,7 @@ $("scroll").addEventListener("click", event => {
 
 let hovered = null;
 $("scroll").addEventListener("pointermove", event => {
-  const group = event.pointerType === "mouse" ? under(event) : undefined;
+  const group = event.pointerType === "mouse" ? arrowAt(event) : undefined;
   const message = group ? page.execution.messages[Number(group.dataset.message)] : null;
   const tip = $("tip");
   if (message !== hovered) {
@@ -206,12 +204,12 @@ $("scroll").addEventListener("pointerleave", () => {
   }
 });
 
-let waiting = false;
+let drawRequested = false;
 $("scroll").addEventListener("scroll", () => {
-  if (!waiting) {
-    waiting = true;
+  if (!drawRequested) {
+    drawRequested = true;
     requestAnimationFrame(() => {
-      waiting = false;
+      drawRequested = false;
       page.diagram.draw();
     });
   }

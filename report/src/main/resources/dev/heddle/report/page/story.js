@@ -70,7 +70,8 @@ class StoryView {
     const cell = html("div", side, null, this.head);
     const heading = html("h3", null, title, cell);
     if (side === "passing") { html("span", "quiet", `${SIGNS.differs} differs, ${SIGNS.moved} moved`, heading); }
-    this.actors.forEach((actor, lane) => html("div", "actor", actor || "the network", cell).style.setProperty("--lane", lane));
+    this.actors.forEach((actor, lane) =>
+      html("div", "actor", actor || "the network", cell).style.setProperty("--lane", lane));
   }
 
   #line(line, side, relation) {
@@ -79,7 +80,8 @@ class StoryView {
     button.type = "button";
     button.dataset.step = line.step;
     button.style.setProperty("--lane", this.actors.indexOf(line.actor));
-    button.setAttribute("aria-label", `${side} step ${line.step}${relation === "same" ? "" : ", " + relation}: ${line.text}`);
+    button.setAttribute("aria-label",
+      `${side} step ${line.step}${relation === "same" ? "" : ", " + relation}: ${line.text}`);
     html("span", "step", `${line.step} ${SIGNS[relation]}`, button);
     const repeated = side === "passing" && relation === "same";
     const sentence = html("span", null, (repeated ? "the same" : line.text) + " ", button);
@@ -97,7 +99,8 @@ class StoryView {
     if (direction) {
       event.preventDefault();
       event.stopPropagation();
-      const buttons = [...this.buttons.values()].filter(button => button.matches("." + side) && button.checkVisibility());
+      const buttons = [...this.buttons.values()]
+        .filter(button => button.matches("." + side) && button.checkVisibility());
       const next = buttons[buttons.indexOf(event.target) + direction];
       next?.focus();
       next?.click();
@@ -123,7 +126,8 @@ class StoryView {
     }
     const listing = html("pre", "source", null, $("code"));
     listing.tabIndex = 0;
-    lines.forEach((text, i) => html(i === number - 1 ? "mark" : "span", null, text, listing).prepend(html("i", null, i + 1)));
+    lines.forEach((text, i) =>
+      html(i === number - 1 ? "mark" : "span", null, text, listing).prepend(html("i", null, i + 1)));
     listing.scrollTop = listing.querySelector("mark").offsetTop - listing.clientHeight / 2;
   }
 }

@@ -9,7 +9,8 @@ function filter() {
     const text = result.textContent.toLowerCase();
     result.hidden = !outcomes.includes(result.dataset.outcome) || !words.every(word => text.includes(word));
   }
-  document.getElementById("shown").value = `${results.filter(result => !result.hidden).length} of ${results.length} shown`;
+  const shown = results.filter(result => !result.hidden);
+  document.getElementById("shown").value = `${shown.length} of ${results.length} shown`;
 }
 
 addEventListener("input", filter);

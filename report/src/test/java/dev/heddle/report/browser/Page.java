@@ -56,10 +56,14 @@ final class Page {
 
     private Page go(String address) {
         call("Page.navigate", "{\"url\":\"" + address + "\"}");
-        evaluate("new Promise(shown => { const look = () => document.readyState === 'complete'"
-                + " && location.protocol === 'file:' ? requestAnimationFrame(() => requestAnimationFrame(shown))"
-                + " : setTimeout(look, 5); look(); })");
+        await("document.readyState === 'complete' && location.protocol === 'file:'");
         return this;
+    }
+
+    /** Waits until a JavaScript expression is true, and the page has been drawn. */
+    void await(String condition) {
+        evaluate("new Promise(shown => { const look = () => (" + condition + ")"
+                + " ? requestAnimationFrame(() => requestAnimationFrame(shown)) : setTimeout(look, 5); look(); })");
     }
 
     /** Evaluates a JavaScript expression, awaiting the result if it is a promise. */
@@ -143,7 +147,7 @@ final class Page {
         return new double[] {(Double) at.get(0), (Double) at.get(1)};
     }
 
-    private void settle() {
+    void settle() {
         evaluate("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
     }
 

@@ -13,70 +13,15 @@ import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
-import dev.heddle.report.page.ReportPage;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the report page in a browser: layout, navigation and malicious content. */
-class ReportInChromium extends Browsing {
-    private static final List<String> STORY = List.of("boot n1", "boot n2", "boot n3",
-            "command c1 -> n1 red", "deliver c1 -> n1 red #1",
-            "deliver n1 -> n2 Parcel{red} #1",
-            "fire n3 Alarm #1",
-            "command c1 -> n1 red", "deliver c1 -> n1 red #2",
-            "crash n3",
-            "deliver n1 -> n2 Parcel{red} #2",
-            "recover n3",
-            "partition n3 | n1 n2",
-            "command c1 -> n2 lost", "deliver c1 -> n2 lost #1",
-            "heal all",
-            "command c1 -> n1 blue", "deliver c1 -> n1 blue #1",
-            "deliver n1 -> n2 Parcel{blue} #1");
-    private static final int STEPS = STORY.size();
-    private static final int PASSED_ON = 5;
-    private static final int SECOND_PARCEL = 11;
-
-    @TempDir
-    private Path folder;
-    private Page page;
-
-    private static RecordedExecution recorded(String name, List<String> lines) {
-        Map<String, String> right = new TreeMap<>(Map.of("parcels", "1", "last", "Parcel{red}"));
-        return recorded(name, lines, new FirstDifference(SECOND_PARCEL, "the-bug",
-                "parcels 1 -> 2", "nothing changes", right));
-    }
-
-    private static RecordedExecution recorded(String name, List<String> lines, FirstDifference difference) {
-        SpaceTime execution = Courier.of(3).followed(NetworkKind.FIFO, lines);
-        boolean broken = execution.violation() != null;
-        Story story = broken ? new Story("load", List.of(), List.of(), List.of(), difference) : Story.NONE;
-        return RecordedExecution.of(name, execution, story, file -> List.of());
-    }
-
-    private Page opened(int width, int height, RecordedExecution... executions) throws IOException {
-        return opened(width, height, null, executions);
-    }
-
-    private Page opened(int width, int height, String campaign, RecordedExecution... executions) throws IOException {
-        Path file = Files.writeString(folder.resolve("report.html"),
-                new ReportPage(List.of(executions), "./heddle replay 'it''s'.schedule", campaign).html());
-        page = opened(width, height, file);
-        return page;
-    }
-
-    private Page story() throws IOException {
-        return opened(1400, 900, recorded("minimized", STORY));
-    }
-
+/** Tests the report page in a browser: its contents, even malicious ones, and navigation. */
+class ReportInChromium extends CourierReports {
     private static final String SHOWN = "document.getElementById('campaign').checkVisibility()";
 
     @Test
@@ -94,10 +39,6 @@ class ReportInChromium extends Browsing {
         page.press("Tab");
         assertEquals("campaign", page.evaluate("document.activeElement.id").text());
         assertTrue(page.evaluate("document.activeElement.href").text().endsWith("/campaign.html"));
-    }
-
-    private String position() {
-        return page.text("#position");
     }
 
     @Test
@@ -191,7 +132,7 @@ class ReportInChromium extends Browsing {
         page.click(at[0], at[1]);
         assertEquals("6 / 19", position());
         assertEquals("The message n1 → n2", page.text("#inspector .card h3"));
-        assertTrue(page.text("#inspector .contents").equals("Parcel{red}"));
+        assertEquals("Parcel{red}", page.text("#inspector .contents"));
     }
 
     @Test
@@ -240,6 +181,20 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
+    void aSentRecordIsNamedByItsClass() throws IOException {
+        opened(1400, 900, recorded("found", List.of("boot n1", "command c1 -> n1 Order[id=1, item=tea]")));
+        assertEquals("sends Order to n1", page.text(".sent .link"));
+    }
+
+    @Test
+    void anExecutionWithoutStepsHasNothingToSelect() throws IOException {
+        opened(1400, 900, recorded("found", List.of()));
+        page.press("n");
+        page.press("End");
+        assertEquals("No violation", page.text("h1"));
+    }
+
+    @Test
     void hostileContentsAreEscaped() throws IOException {
         String hostile =
                 "</script><script>window.hacked=1</script><img src=x onerror=window.hacked=2>\"'`${1}<!--\u2028\u0000";
@@ -262,55 +217,6 @@ class ReportInChromium extends Browsing {
     }
 
     @Test
-    void bothThemesAreReadable() throws IOException {
-        story();
-        String light = page.evaluate("getComputedStyle(document.body).backgroundColor").text();
-        assertEquals(List.of(), page.unreadable(), "light");
-        page.prefer("dark");
-        assertNotEquals(light, page.evaluate("getComputedStyle(document.body).backgroundColor").text());
-        assertEquals(List.of(), page.unreadable(), "dark");
-        page.screenshot(SCREENSHOTS.resolve("wide-dark.png"));
-        page.click("#theme");
-        assertEquals(light, page.evaluate("getComputedStyle(document.body).backgroundColor").text());
-        assertEquals("Dark", page.text("#theme"));
-    }
-
-    @Test
-    void fitsNarrowAndWideScreens() throws IOException {
-        story();
-        for (int width : List.of(360, 700, 1000, 2400)) {
-            page.size(width, 800);
-            page.press("Home");
-            assertTrue(page.overflow() <= 0,
-                    () -> "at " + width + " it is wider than the window by " + page.overflow());
-            page.screenshot(SCREENSHOTS.resolve("width-" + width + ".png"));
-        }
-        double beside = page.evaluate("inspector.getBoundingClientRect().left - scroll.getBoundingClientRect().right"
-                .replace("inspector", "document.getElementById('inspector')")
-                .replace("scroll.", "document.getElementById('scroll').")).number();
-        assertTrue(beside > 0, "the state stands beside the diagram where there is room");
-    }
-
-    /** On a phone the text of each step is wrapped within its row. */
-    @Test
-    void onAPhoneEveryStepCanBeRead() throws IOException {
-        story();
-        page.size(390, 900);
-        for (String scheme : List.of("light", "dark")) {
-            page.prefer(scheme);
-            for (String key : List.of("Home", "End")) {
-                page.press(key);
-                assertEquals(List.of(), page.cutOff(), scheme + ", " + key);
-                assertTrue(page.overflow() <= 0, () -> "it is wider than the window by " + page.overflow());
-                assertEquals(0, page.evaluate("[...document.querySelectorAll('.row')].filter(row =>"
-                        + " row.querySelector('.text').offsetHeight > row.offsetHeight).length").number());
-            }
-            assertEquals("violation", page.text(".row.selected .badge.broken"));
-            page.screenshot(SCREENSHOTS.resolve("phone-" + scheme + ".png"));
-        }
-    }
-
-    @Test
     void ifSomethingNeverHappenedItOpensAtTheLastChange() throws IOException {
         Violation violation = Violation.of("progress", List.of("n2"), "n2 never gets blue");
         SpaceTime diagram =
@@ -322,62 +228,6 @@ class ReportInChromium extends Browsing {
         assertEquals("Nothing after this step changes n2", page.text(".card.broken h3"));
         page.press("End");
         assertEquals("progress did not come true in time", page.text(".card.broken h3"));
-    }
-
-    @Test
-    void rendersOnlyTheVisibleStepsOfALongExecution() throws IOException {
-        List<String> lines = new ArrayList<>(List.of("boot n1", "boot n2", "boot n3"));
-        for (int i = 1; lines.size() < 3_000; i++) {
-            lines.add("command c1 -> n3 " + i);
-            lines.add("deliver c1 -> n3 " + i + " #1");
-            if (i % 50 == 0) {
-                lines.add("reset n3 -> n1");
-            }
-        }
-        opened(1400, 900, recorded("found", lines));
-        assertTrue(position().endsWith(" / 3000"), position());
-        for (String key : List.of("Home", "End")) {
-            page.press(key);
-            int elements = page.count("*");
-            assertTrue(elements < 2_000, () -> elements + " elements after " + key);
-        }
-        assertTrue(page.rows(".row.selected").contains(3_000), "the last step is not in sight");
-        page.evaluate("document.getElementById('scroll').scrollTop = 0; new Promise(r => setTimeout(r, 50))");
-        assertTrue(page.rows(".row").contains(1), "the first row is not drawn once it is scrolled to");
-        System.out.println("3,000 steps are shown after "
-                + Math.round(page.evaluate("performance.getEntriesByType('navigation')[0].domComplete").number())
-                + " ms");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {390, 1300, 1920})
-    void namesAndStepsAreComplete(int width) throws IOException {
-        String html = new ReportPage(List.of(recorded("minimized", STORY)), "./heddle replay x", null).html();
-        String name = "order-coordinator";
-        page = opened(width, 900, Files.writeString(folder.resolve("names.html"), html.replaceAll("\\bn1\\b", name)));
-        page.screenshot(SCREENSHOTS.resolve("names-" + width + ".png"));
-        assertTrue(((List<?>) page.evaluate("[...document.querySelectorAll('.name')].map(n => n.firstChild.data)")
-                .value()).contains(name));
-        String boxes = "[...document.querySelectorAll('%s')].map(e => e.getBoundingClientRect())";
-        assertEquals(0, page.evaluate(boxes.formatted(".name")
-                + ".filter((box, i, all) => i > 0 && box.left < all[i - 1].right).length").number(), "names overlap");
-        assertEquals(0, page.evaluate(boxes.formatted("#rows .text")
-                + ".filter((box, i, all) => i > 0 && box.top < all[i - 1].bottom).length").number(), "steps overlap");
-    }
-
-    @Test
-    void printingIncludesEveryStep() throws IOException {
-        List<String> lines = new ArrayList<>(List.of("boot n1", "boot n2", "boot n3"));
-        for (int i = 1; i < 200; i++) {
-            lines.add("command c1 -> n3 " + i);
-        }
-        opened(1400, 900, recorded("found", lines));
-        int inSight = page.rows(".row").size();
-        page.evaluate("dispatchEvent(new Event('beforeprint'))");
-        assertEquals(lines.size(), page.rows(".row").size());
-        page.evaluate("dispatchEvent(new Event('afterprint'))");
-        assertEquals(inSight, page.rows(".row").size());
-        assertTrue(page.printed() > 10_000);
     }
 
     @Test
@@ -399,7 +249,7 @@ class ReportInChromium extends Browsing {
     void theReplayCommandIsCopied() throws IOException {
         story();
         page.click("#copy");
-        page.evaluate("new Promise(r => setTimeout(r, 100))");
+        page.await("document.getElementById('copy').textContent !== 'Copy'");
         assertEquals("Copied", page.text("#copy"));
     }
 }
