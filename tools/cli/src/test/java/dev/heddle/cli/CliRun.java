@@ -51,6 +51,12 @@ record CliRun(int exit, String out, String err) {
         return with(ToyMain.catalog(), new ReplayingHere(ToyMain.class, ToyMain.catalog()), arguments);
     }
 
+    /** Fuzzes the toy target, and saves the results in a folder. */
+    static CliRun fuzzToy(Path out, String... options) {
+        return toy(Stream.concat(Stream.of("fuzz", "toy", "--out", out.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
     /** Runs the program with the bundled targets. */
     static CliRun distribution(String... arguments) {
         return with(DISTRIBUTION, new FreshJvm(Main.class.getName()), arguments);

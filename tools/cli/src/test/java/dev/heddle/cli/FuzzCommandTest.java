@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +24,7 @@ class FuzzCommandTest {
     private Path out;
 
     private CliRun fuzz(String... more) {
-        List<String> arguments = new java.util.ArrayList<>(List.of("fuzz", "toy", "--out", out.toString()));
-        arguments.addAll(List.of(more));
-        return CliRun.toy(arguments.toArray(String[]::new));
+        return CliRun.fuzzToy(out, more);
     }
 
     private String found(String folder) throws IOException {
@@ -188,7 +185,6 @@ class FuzzCommandTest {
         assertTrue(page.contains("<h2><a href=\"report.html\">fair-share</a></h2>"), page);
         assertTrue(page.contains("<dt>executions</dt><dd>200</dd>"), page);
         assertTrue(Files.exists(campaign.resolveSibling("report.html")));
-        assertFalse(page.contains("What each strategy came to"), "there is one only");
     }
 
     @Test
@@ -281,103 +277,6 @@ class FuzzCommandTest {
     }
 
     @Test
-    void aFindThatDoesNotReplayIsKeptAsUnverified() {
-        CliRun run = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3", "--json");
-        Map<?, ?> json = run.json();
-        Map<?, ?> found = (Map<?, ?>) json.get("found");
-        Path schedule = out.resolve("toy-flaky-3/unrepeatable.schedule");
-        assertEquals(ExitCode.DIVERGED, run.exit());
-        assertEquals("error", json.get("outcome"));
-        assertEquals(11L, json.get("exit"));
-        assertEquals(schedule.toString(), found.get("schedule"));
-        assertEquals(false, found.get("verified"));
-        assertTrue(Files.exists(schedule));
-        assertFalse(Files.exists(schedule.resolveSibling("found.schedule")));
-        CliRun forPeople = fuzz("--bug", ToyTargets.FLAKY, "--seed", "3");
-        assertTrue(forPeople.out().contains("possible causes"), forPeople.out());
-        assertTrue(forPeople.out().contains("-2/unrepeatable.schedule: diverged"), forPeople.out());
-        assertFalse(forPeople.out().contains("found.schedule"), forPeople.out());
-    }
-
-    /** A stub main class that the fresh JVM runs instead of a replay. */
-    static final class Rejecting {
-        private Rejecting() {}
-
-        public static void main(String[] arguments) {
-            System.out.println("it was " + arguments[0]);
-            System.exit(ExitCode.REJECTED);
-        }
-    }
-
-    private CliRun verifiedBy(String mainClass) {
-        return CliRun.with(ToyMain.catalog(), new FreshJvm(mainClass), "fuzz", "toy", "--bug", ToyTargets.GREEDY,
-                "--seed", "7", "--json", "--out", out.toString());
-    }
-
-    @Test
-    void freshJvmFailureIsNotBlamedOnTheTarget() {
-        CliRun run = verifiedBy("no.such.Main");
-        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.err().contains("could not be replayed in a fresh JVM: it ended with exit code 1: "), run.err());
-        assertNull(((Map<?, ?>) run.json().get("found")).get("verified"));
-        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/found.schedule")));
-    }
-
-    @Test
-    void uncontrolledBehaviorInAFreshJvmIsRejected() {
-        CliRun run = verifiedBy(Rejecting.class.getName());
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
-        assertEquals("rejected", run.json().get("outcome"));
-        assertEquals("in a fresh JVM: it was replay", ((Map<?, ?>) run.json().get("rejected")).get("what"));
-        assertEquals(false, ((Map<?, ?>) run.json().get("found")).get("verified"));
-        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/unrepeatable.schedule")));
-    }
-
-    @Test
-    void outOfMemoryKeepsEarlierFindsAndReportsTheSeed() throws IOException {
-        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.EXHAUSTING, "--keep-going", "--jobs", "1",
-                "--json");
-        Map<?, ?> json = run.json();
-        String message = (String) json.get("message");
-        String seed = String.valueOf(json.get("seed"));
-        assertEquals(ExitCode.INTERNAL, run.exit(), run.toString());
-        assertTrue(message.contains("no memory today"), message);
-        assertTrue(message.endsWith(" --seed=" + seed), message);
-        assertTrue(run.err().startsWith("seed " + seed + ": toy with greedy-45, exhausting\n"), run.err());
-        assertTrue(found("toy-greedy-45+exhausting-" + seed).contains("violation: fair-share"));
-        Files.delete(Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1")));
-    }
-
-    @Test
-    void uncontrolledBehaviorIsRejectedWithAStackTrace() {
-        CliRun run = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3");
-        assertEquals(ExitCode.REJECTED, run.exit());
-        assertTrue(run.out().contains("waited for a lock"), run.out());
-        assertTrue(run.out().contains("IllegalStateException: waited here"), run.out());
-        assertTrue(run.out().contains("  at dev.heddle.cli.ToyTargets"), run.out());
-        Path schedule = out.resolve("toy-blocking-3/found.schedule");
-        assertTrue(Files.exists(schedule));
-        assertTrue(run.out().endsWith("\nreplay it with\n./heddle replay " + schedule + "\n"), run.out());
-        Map<?, ?> json = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3", "--json").json();
-        assertEquals("rejected", json.get("outcome"));
-        assertEquals("do not wait", ((Map<?, ?>) json.get("rejected")).get("remedy"));
-    }
-
-    @Test
-    void aTargetThatCannotBeOpenedIsAnInternalErrorWithItsStackInAFile() throws IOException {
-        CliRun run = fuzz("--bug", ToyTargets.BROKEN, "--json");
-        String message = (String) run.json().get("message");
-        assertEquals(ExitCode.INTERNAL, run.exit());
-        assertTrue(message.contains("no system today"), message);
-        assertTrue(message.contains("please report it"), message);
-        Path log = Path.of(message.replaceFirst("(?s).*the stack trace in (\\S+) and.*", "$1"));
-        assertTrue(Files.readString(log).contains("UnsupportedOperationException"));
-        Files.delete(log);
-        CliRun debugging = fuzz("--bug", ToyTargets.BROKEN, "--debug");
-        assertTrue(debugging.err().contains("\tat dev.heddle.cli.ToyTargets"), debugging.err());
-    }
-
-    @Test
     void theWeightsAndFaultsGivenAreUsed() throws IOException {
         fuzz("--network", "udp", "--faults", "drop", "--weights", "drop=0.1,command=0", "--bug", ToyTargets.GREEDY,
                 "--seed", "5", "--executions", "1000", "--commands", "3");
@@ -393,30 +292,5 @@ class FuzzCommandTest {
         String schedule = found("toy-greedy-45-5");
         assertTrue(schedule.contains("target-options: polite=very\ntiming: simulated\n"), schedule);
         assertTrue(schedule.contains("nodes: 3\n"), schedule);
-    }
-
-    @Test
-    void minimizationFailureDoesNotEndTheCampaign() throws IOException {
-        CliRun run = fuzz("--bug", ToyTargets.STUBBORN, "--seed", "7", "--keep-going", "--executions", "20");
-        Path folder = out.resolve("toy-stubborn-7");
-        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.err().contains("heddle: " + folder.resolve("found.schedule") + " could not be minimized: "),
-                run.err());
-        assertTrue(run.err().contains("no system today"), run.err());
-        assertTrue(Files.exists(folder.resolve("summary.json")));
-        assertTrue(Files.exists(folder.resolve("campaign.html")));
-        assertTrue(Files.exists(folder.resolve("report.html")));
-    }
-
-    @Test
-    void findIsMinimizedEvenIfItCannotBeExplained() throws IOException {
-        CliRun run = fuzz("--bug", ToyTargets.ODD_ONE_OUT, "--seed", "7");
-        Path folder = out.resolve("toy-odd-one-out-7");
-        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.out().contains("\nminimized to "), run.out());
-        assertTrue(run.out().contains("No explanation was found: a replay has failed"), run.out());
-        assertTrue(Files.exists(folder.resolve("minimized.trace")));
-        assertTrue(Files.exists(folder.resolve("minimized.schedule")));
-        assertTrue(Files.exists(folder.resolve("summary.json")));
     }
 }

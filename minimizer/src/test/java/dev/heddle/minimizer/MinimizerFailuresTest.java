@@ -1,0 +1,127 @@
+package dev.heddle.minimizer;
+
+import static dev.heddle.minimizer.FakeMinimizers.NO_TIME_LIMIT;
+import static dev.heddle.minimizer.FakeMinimizers.THREE_AND_SEVENTY;
+import static dev.heddle.minimizer.FakeMinimizers.WANTED;
+import static dev.heddle.minimizer.FakeMinimizers.first;
+import static dev.heddle.minimizer.FakeMinimizers.minimizer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.minimizer.pass.Passes;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Tests the minimizer with experiments that fail or do not repeat. */
+class MinimizerFailuresTest {
+    @Test
+    void aScheduleWithoutViolationIsRefused() {
+        UnreliableException e =
+                assertThrows(UnreliableException.class, () -> minimizer(events -> null, 1).run(first(3)));
+        assertTrue(e.getMessage().contains("no violation"), e.getMessage());
+    }
+
+    @Test
+    void flakyViolationIsRejected() {
+        AtomicInteger runs = new AtomicInteger();
+        UnreliableException e = assertThrows(
+                UnreliableException.class,
+                () -> minimizer(events -> runs.getAndIncrement() % 2 == 0 ? WANTED : null, 1).run(first(3)));
+        assertTrue(e.getMessage().contains("only sometimes"), e.getMessage());
+    }
+
+    @Test
+    void anExecutionThatDiffersEveryTimeIsRefused() {
+        AtomicInteger runs = new AtomicInteger();
+        UnreliableException e = assertThrows(
+                UnreliableException.class,
+                () -> minimizer(
+                        events -> new Violation("wanted", List.of(), "run " + runs.getAndIncrement(), ""), 1)
+                        .run(first(3)));
+        assertTrue(e.getMessage().contains("differently"), e.getMessage());
+    }
+
+    @Test
+    void irreproducibleResultIsRejected() {
+        AtomicInteger runs = new AtomicInteger();
+        Function<List<Event>, Violation> onceOnly =
+                events -> events.size() == 10 || runs.getAndIncrement() == 0 ? WANTED : null;
+
+        UnreliableException e =
+                assertThrows(UnreliableException.class, () -> minimizer(onceOnly, 1).run(first(10)));
+        assertTrue(e.getMessage().contains("once and not again"), e.getMessage());
+    }
+
+    private static UncontrolledException uncontrolled() {
+        return new UncontrolledException(new UncontrolledBehavior("n1 ran out of memory", "keep less",
+                new OutOfMemoryError()));
+    }
+
+    @Test
+    void candidateWithUncontrolledBehaviorIsDiscarded() {
+        Minimized result = minimizer(events -> {
+            if (!Fake.numbers(events).contains(30)) {
+                throw uncontrolled();
+            }
+            return THREE_AND_SEVENTY.apply(events);
+        }, 1).run(first(100));
+
+        assertEquals(List.of(3, 30, 70), Fake.numbers(result.execution().events()));
+        assertTrue(result.oneMinimal(), "no replay comes to the violation without the event 30");
+    }
+
+    @Test
+    void uncontrolledBehaviorWhileConfirmingTheScheduleIsReportedAsSuch() {
+        UncontrolledException e = assertThrows(UncontrolledException.class, () -> minimizer(events -> {
+            throw uncontrolled();
+        }, 1).run(first(3)));
+        assertEquals("n1 ran out of memory", e.behavior().what());
+    }
+
+    @Test
+    void uncontrolledBehaviorWhileConfirmingTheResultIsReportedAsSuch() {
+        AtomicInteger runs = new AtomicInteger();
+        Function<List<Event>, Violation> counted = events -> {
+            runs.incrementAndGet();
+            return THREE_AND_SEVENTY.apply(events);
+        };
+        minimizer(counted, 1).run(first(100));
+        int last = runs.getAndSet(0);
+
+        assertThrows(UncontrolledException.class, () -> minimizer(events -> {
+            Violation met = counted.apply(events);
+            if (runs.get() == last) {
+                throw uncontrolled();
+            }
+            return met;
+        }, 1).run(first(100)));
+    }
+
+    @Test
+    void workerFailureReachesTheCaller() {
+        IllegalStateException own = new IllegalStateException("broken experiment");
+        assertSame(own, assertThrows(IllegalStateException.class, () -> minimizer(events -> {
+            throw own;
+        }, 2).run(first(3))));
+    }
+
+    @Test
+    void failureToCreateAnExperimentReachesTheCaller() {
+        Minimizer minimizer = new Minimizer(
+                () -> {
+                    throw new IllegalArgumentException("no such target");
+                },
+                Passes.all(Set.of()), new MinimizerOptions(1, 800, NO_TIME_LIMIT), MinimizerListener.NONE);
+        RuntimeException e = assertThrows(RuntimeException.class, () -> minimizer.run(first(3)));
+        assertTrue(e.getMessage().contains("no such target"), e.getMessage());
+    }
+}

@@ -1,0 +1,135 @@
+package dev.heddle.minimizer;
+
+import static dev.heddle.minimizer.FakeMinimizers.NO_TIME_LIMIT;
+import static dev.heddle.minimizer.FakeMinimizers.THREE_AND_SEVENTY;
+import static dev.heddle.minimizer.FakeMinimizers.WANTED;
+import static dev.heddle.minimizer.FakeMinimizers.first;
+import static dev.heddle.minimizer.FakeMinimizers.minimizer;
+import static dev.heddle.minimizer.FakeMinimizers.when;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.minimizer.Minimized.Ending;
+import dev.heddle.minimizer.pass.Passes;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the minimizer's limits of time and steps, and requests to stop. */
+class MinimizerLimitsTest {
+    /** An experiment whose executions have many steps that their schedules do not list. */
+    private record Costly(Fake fake, long length) implements Experiment {
+        @Override
+        public Execution run(Candidate candidate) {
+            Execution plain = fake.run(candidate);
+            return plain == null ? null : new Execution(
+                    plain.nodes(), plain.schedule(), plain.violation(), plain.steps(), List.of(), length);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static Minimized costly(Function<List<Event>, Violation> predicate, long length, int jobs) {
+        return new Minimizer(() -> new Costly(new Fake(predicate), length), Passes.all(Set.of()),
+                new MinimizerOptions(jobs, MinimizerOptions.QUICK_REPLAYS, NO_TIME_LIMIT).lookingAfresh(),
+                MinimizerListener.NONE).run(first(100));
+    }
+
+    @Test
+    void veryLongExecutionsGetFewReplays() {
+        Function<List<Event>, Violation> many = when(n -> n.stream().filter(i -> i % 10 == 0).count() == 10);
+        for (Minimized result : List.of(costly(many, 100_000, 1), costly(many, 5_000_000, 3))) {
+            assertEquals(Ending.STEPS, result.ending());
+            assertEquals(42, result.replays());
+            assertFalse(result.oneMinimal());
+        }
+        assertEquals(Ending.DONE, costly(many, 20_000, 1).ending());
+    }
+
+    @Test
+    void fewReplaysRemoveMostEvents() {
+        List<Event> left = costly(THREE_AND_SEVENTY, 100_000, 1).execution().events();
+        assertTrue(left.size() <= 6, left.toString());
+    }
+
+    @Test
+    void returnsTheBestResultSoFarWhenStopped() {
+        AtomicInteger runs = new AtomicInteger();
+        Minimizer[] minimizer = new Minimizer[1];
+        minimizer[0] = minimizer(events -> {
+            if (runs.incrementAndGet() == 20) {
+                minimizer[0].stop();
+            }
+            return THREE_AND_SEVENTY.apply(events);
+        }, 1);
+
+        Minimized result = minimizer[0].run(first(500));
+
+        assertEquals(Ending.STOPPED, result.ending());
+        assertFalse(result.oneMinimal());
+        assertTrue(result.execution().events().size() < 500);
+        assertTrue(THREE_AND_SEVENTY.apply(result.execution().events()) != null);
+    }
+
+    @Test
+    void returnsTheInputWithoutATimeBudget() {
+        Minimized result = new Minimizer(
+                () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, 1),
+                MinimizerListener.NONE)
+                .run(first(100));
+
+        assertEquals(Ending.TIME, result.ending());
+        assertEquals(100, result.execution().events().size());
+        assertFalse(result.oneMinimal());
+    }
+
+    @Test
+    void timeLimitShortensExplorationButNotTheFinalPasses() {
+        List<Integer> needed = IntStream.range(0, 20).mapToObj(i -> 7 * i).toList();
+        AtomicLong clock = new AtomicLong();
+        Function<List<Event>, Violation> slow = events -> {
+            clock.incrementAndGet();
+            return Fake.numbers(events).containsAll(needed) ? WANTED : null;
+        };
+        Function<Long, Minimized> within = time -> new Minimizer(
+                () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 20_000, time),
+                MinimizerListener.NONE, clock::get)
+                .run(first(140));
+        assertEquals(Ending.DONE, within.apply(NO_TIME_LIMIT).ending());
+
+        Minimized cut = within.apply(clock.getAndSet(0) / 2);
+
+        assertEquals(Ending.TIME, cut.ending());
+        assertTrue(cut.oneMinimal());
+        assertEquals(needed, Fake.numbers(cut.execution().events()));
+    }
+
+    @Test
+    void noReplayStartsAfterTheTimeLimit() {
+        long replayNanos = 10;
+        for (long limitNanos = 2 * replayNanos; limitNanos < 20 * replayNanos; limitNanos += 7) {
+            AtomicLong clock = new AtomicLong();
+            Function<List<Event>, Violation> slow = events -> {
+                clock.addAndGet(replayNanos);
+                return THREE_AND_SEVENTY.apply(events);
+            };
+
+            Minimized result = new Minimizer(
+                    () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 800, limitNanos),
+                    MinimizerListener.NONE, clock::get)
+                    .run(first(500));
+
+            assertEquals(Ending.TIME, result.ending());
+            assertTrue(result.nanos() <= limitNanos + replayNanos, result.nanos() + " of " + limitNanos);
+            assertTrue(result.nanos() >= limitNanos, result.nanos() + " of " + limitNanos);
+        }
+    }
+}
