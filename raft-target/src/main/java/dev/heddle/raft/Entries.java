@@ -22,7 +22,7 @@ public final class Entries {
     }
 
     /** Returns the empty sequence, as sent in a heartbeat. */
-    public static Entries none() {
+    static Entries none() {
         return NONE;
     }
 

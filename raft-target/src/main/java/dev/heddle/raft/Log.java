@@ -68,7 +68,7 @@ public final class Log {
     }
 
     /** Returns the log of a server that has never received an entry. */
-    public static Log empty() {
+    static Log empty() {
         return new Log(null, new Slots(new Entry[0], 0), 0, null);
     }
 
@@ -98,7 +98,7 @@ public final class Log {
     }
 
     /** Returns the term of the last entry, or {@link #baseTerm()} if there is none. */
-    public long lastTerm() {
+    long lastTerm() {
         return length == 0 ? baseTerm() : slots.entries[length - 1].term();
     }
 
@@ -125,7 +125,7 @@ public final class Log {
      * Returns true if the log has an entry of this term at this index. Also returns true for term 0 at index 0
      * (§5.3), and for every index before the end of the snapshot.
      */
-    public boolean matches(long index, long term) {
+    boolean matches(long index, long term) {
         return index < baseIndex || index <= lastIndex() && termAt(index) == term;
     }
 
@@ -135,7 +135,7 @@ public final class Log {
     }
 
     /** Returns the index of the latest membership, or {@link #baseIndex()} if it comes from the snapshot. */
-    public long membershipIndex() {
+    long membershipIndex() {
         return memberships == null ? baseIndex : memberships.index;
     }
 
@@ -143,7 +143,7 @@ public final class Log {
      * Returns the membership in effect at {@code index}, or null if the log has none up to that index. The index must
      * be at least {@link #baseIndex()}.
      */
-    public Membership membershipAt(long index) {
+    Membership membershipAt(long index) {
         return membershipUpTo(Memberships.upTo(memberships, index));
     }
 
@@ -152,7 +152,7 @@ public final class Log {
     }
 
     /** Returns up to {@code limit} entries, starting at an index after {@link #baseIndex()}. */
-    public Entries entriesFrom(long index, int limit) {
+    Entries entriesFrom(long index, int limit) {
         if (index <= baseIndex) {
             throw new IllegalStateException("entries are numbered from " + (baseIndex + 1) + ", not " + index);
         }
@@ -164,14 +164,14 @@ public final class Log {
     }
 
     /** Returns this log with one more entry. */
-    public Log append(Entry entry) {
+    Log append(Entry entry) {
         Slots target = slots.claim(length, 1) ? slots : copy(0, 1);
         target.entries[length] = entry;
         return new Log(snapshot, target, length + 1, Memberships.and(memberships, lastIndex() + 1, entry));
     }
 
     /** Returns this log with all but the first {@code skip} of the given entries appended. */
-    public Log appendAll(Entries entries, int skip) {
+    Log appendAll(Entries entries, int skip) {
         int count = entries.size() - skip;
         if (count <= 0) {
             return this;
@@ -204,7 +204,7 @@ public final class Log {
      * Returns this log with a snapshot in place of the entries it covers; later entries are kept. Returns this instance
      * if the given snapshot is not newer than the current snapshot.
      */
-    public Log startingWith(Snapshot newer) {
+    Log startingWith(Snapshot newer) {
         if (newer.lastIndex() <= baseIndex) {
             return this;
         }

@@ -31,12 +31,12 @@ public record Membership(List<String> servers, List<String> next) implements Log
     }
 
     /** Returns the joint membership for a change to these servers. */
-    public Membership changingTo(List<String> target) {
+    Membership changingTo(List<String> target) {
         return new Membership(servers, target);
     }
 
     /** Returns the membership that follows this joint one after it has been committed (C<sub>new</sub>). */
-    public Membership settled() {
+    Membership settled() {
         return of(next);
     }
 

@@ -19,7 +19,7 @@ public final class Progress {
     }
 
     /** Returns the progress at the start of a leadership: all servers have this nextIndex and a matchIndex of 0. */
-    public static Progress startingAt(long nextIndex, int servers) {
+    static Progress startingAt(long nextIndex, int servers) {
         long[] indexes = new long[PER_SERVER * servers];
         for (int i = 0; i < indexes.length; i += PER_SERVER) {
             indexes[i] = nextIndex;
@@ -31,11 +31,11 @@ public final class Progress {
         return indexes.length / PER_SERVER;
     }
 
-    public long nextIndex(int server) {
+    long nextIndex(int server) {
         return indexes[PER_SERVER * server];
     }
 
-    public long matchIndex(int server) {
+    long matchIndex(int server) {
         return indexes[PER_SERVER * server + 1];
     }
 

@@ -13,12 +13,12 @@ import java.util.Set;
  * @param timing the timeouts and intervals
  * @param rules the algorithm's decisions
  */
-public record RaftSetup(String self, List<String> servers, List<String> members, RaftFeatures features,
+record RaftSetup(String self, List<String> servers, List<String> members, RaftFeatures features,
         RaftTiming timing, Rules rules) {
 
     private static final int MAX_SERVERS = Long.SIZE;
 
-    public RaftSetup {
+    RaftSetup {
         servers = List.copyOf(servers);
         members = List.copyOf(members);
         if (servers.size() > MAX_SERVERS) {
@@ -38,7 +38,7 @@ public record RaftSetup(String self, List<String> servers, List<String> members,
     }
 
     /** Returns a setup for the algorithm of Figure 2 with all servers as members and the standard timing. */
-    public static RaftSetup figure2(String self, List<String> servers, Rules rules) {
+    static RaftSetup figure2(String self, List<String> servers, Rules rules) {
         return new RaftSetup(self, servers, servers, RaftFeatures.figure2(), RaftTiming.standard(), rules);
     }
 }

@@ -118,7 +118,7 @@ public record RaftState(
         return withProgress(progress, unanswered);
     }
 
-    public RaftState withProgress(Progress progress) {
+    RaftState withProgress(Progress progress) {
         return withProgress(progress, unanswered);
     }
 

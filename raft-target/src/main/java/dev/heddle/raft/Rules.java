@@ -40,12 +40,12 @@ public class Rules {
     }
 
     /** Returns true if a candidate counts a reply; {@code replyTerm} is at most {@code currentTerm}. */
-    public boolean countsVoteReply(long replyTerm, long currentTerm) {
+    boolean countsVoteReply(long replyTerm, long currentTerm) {
         return replyTerm == currentTerm || has(Bug.RAFT_46);
     }
 
     /** Returns a server's vote in the current term after it has heard from the leader of that term. */
-    public String voteAfterHearingLeader(String votedFor) {
+    String voteAfterHearingLeader(String votedFor) {
         return has(Bug.RAFT_56) ? null : votedFor;
     }
 
@@ -55,7 +55,7 @@ public class Rules {
      *
      * @param steppedDown true if this request made the server step down as leader or candidate
      */
-    public boolean grantsVote(RaftState state, RequestVote request, boolean steppedDown) {
+    boolean grantsVote(RaftState state, RequestVote request, boolean steppedDown) {
         if (steppedDown && has(Bug.STEP_DOWN_GRANTS)) {
             return true;
         }
@@ -65,7 +65,7 @@ public class Rules {
     }
 
     /** Returns true if a server grants a pre-vote, which does not commit it to a real vote (thesis §9.6). */
-    public boolean grantsPreVote(RaftState state, RequestVote request, boolean hearsLeader) {
+    boolean grantsPreVote(RaftState state, RequestVote request, boolean hearsLeader) {
         if (state.role() != Role.FOLLOWER && has(Bug.PREVOTE_DEADLOCK)) {
             return false;
         }
@@ -82,24 +82,24 @@ public class Rules {
     }
 
     /** Returns the state of a server that has become a follower in a newer term (§5.1). */
-    public RaftState enterTerm(RaftState before, RaftState follower) {
+    RaftState enterTerm(RaftState before, RaftState follower) {
         return before.role() == Role.LEADER && has(Bug.COMMITTED_LOST_ON_STEPDOWN)
                 ? follower.withLog(follower.log().truncateFrom(follower.commitIndex() + 1))
                 : follower;
     }
 
     /** Returns true if a server asks for pre-votes before it starts an election (thesis §9.6). */
-    public boolean asksForPreVotes(boolean preVote) {
+    boolean asksForPreVotes(boolean preVote) {
         return preVote && !has(Bug.NO_PREVOTE_LIVELOCK);
     }
 
     /** Returns true if a server ignores a vote request, given whether it hears from a leader (§6; thesis §4.2.3). */
-    public boolean ignoresVoteRequest(boolean hearsLeader) {
+    boolean ignoresVoteRequest(boolean hearsLeader) {
         return hearsLeader && !has(Bug.NO_PREVOTE_LIVELOCK);
     }
 
     /** Returns true if a leader steps down, given whether a majority answered within an election timeout. */
-    public boolean stepsDownWithoutQuorum(boolean majorityAnswered) {
+    boolean stepsDownWithoutQuorum(boolean majorityAnswered) {
         return !majorityAnswered && !has(Bug.OLD_LEADER_BLOCKS);
     }
 
@@ -119,7 +119,7 @@ public class Rules {
     }
 
     /** Returns true if a follower's log passes the consistency check (Figure 2, AppendEntries rule 2). */
-    public boolean hasPreviousEntry(Log log, long prevLogIndex, long prevLogTerm) {
+    boolean hasPreviousEntry(Log log, long prevLogIndex, long prevLogTerm) {
         return prevLogIndex <= 1 && has(Bug.RAFT_58B) || log.matches(prevLogIndex, prevLogTerm);
     }
 
@@ -127,7 +127,7 @@ public class Rules {
      * Adds a leader's entries to a follower's log: truncates only at a conflict, and appends the entries that are
      * missing (Figure 2, AppendEntries rules 3 and 4). Returns {@code log} itself if it already contains all entries.
      */
-    public Log merge(Log log, long prevLogIndex, Entries entries, long commitIndex) {
+    Log merge(Log log, long prevLogIndex, Entries entries, long commitIndex) {
         long previous = prevLogIndex == 0 && has(Bug.APPEND_ZERO_AFTER_COMPACTION) ? log.baseIndex() : prevLogIndex;
         int covered = (int) Math.min(entries.size(), Math.max(0, log.baseIndex() - previous));
         if (has(Bug.RAFT_66)) {
@@ -151,7 +151,7 @@ public class Rules {
     }
 
     /** Returns the highest index replicated on a majority: the (n/2+1)-th largest of n values. Sorts the array. */
-    public long majorityIndex(long[] matchIndexes) {
+    long majorityIndex(long[] matchIndexes) {
         Arrays.sort(matchIndexes);
         return has(Bug.RAFT_42) ? mostFrequent(matchIndexes) : matchIndexes[(matchIndexes.length - 1) / 2];
     }
@@ -181,7 +181,7 @@ public class Rules {
      *
      * @param lastNewIndex the last index up to which the logs are known to agree
      */
-    public long followerCommitIndex(long leaderCommit, long lastNewIndex) {
+    long followerCommitIndex(long leaderCommit, long lastNewIndex) {
         return has(Bug.COMMIT_PAST_VERIFIED) ? leaderCommit : Math.min(leaderCommit, lastNewIndex);
     }
 
@@ -189,7 +189,7 @@ public class Rules {
      * Returns null, so that a follower whose next entry has been compacted receives the snapshot (§7). With
      * {@link Bug#APPEND_AFTER_READ_ERROR}, returns a request with at most {@code limit} entries to send instead.
      */
-    public AppendEntries appendInsteadOfSnapshot(RaftState leader, int limit) {
+    AppendEntries appendInsteadOfSnapshot(RaftState leader, int limit) {
         if (!has(Bug.APPEND_AFTER_READ_ERROR)) {
             return null;
         }
@@ -199,7 +199,7 @@ public class Rules {
     }
 
     /** Returns true if a server replies to a stale leader, which thereby learns the current term (§5.1). */
-    public boolean answersStaleLeader() {
+    boolean answersStaleLeader() {
         return !has(Bug.PREVOTE_CHECKQUORUM);
     }
 
@@ -221,7 +221,7 @@ public class Rules {
     // ---- snapshots and restarts (§7, Figure 13) ----
 
     /** Returns true if a follower installs a snapshot. A snapshot that ends at or before commitIndex is ignored. */
-    public boolean acceptsSnapshot(Log log, long snapshotLastIndex, long commitIndex) {
+    boolean acceptsSnapshot(Log log, long snapshotLastIndex, long commitIndex) {
         return has(Bug.SNAPSHOT_OLDER_THAN_LOG)
                 ? snapshotLastIndex >= log.baseIndex()
                 : snapshotLastIndex > commitIndex;
@@ -231,18 +231,18 @@ public class Rules {
      * Returns the log with a snapshot at its beginning. Entries after it are kept if the log agrees with the
      * snapshot.
      */
-    public Log installSnapshot(Log log, Snapshot snapshot) {
+    Log installSnapshot(Log log, Snapshot snapshot) {
         boolean agrees = log.matches(snapshot.lastIndex(), snapshot.lastTerm()) || has(Bug.SNAPSHOT_KEEPS_CONFLICT);
         return (agrees && !has(Bug.SNAPSHOT_OLDER_THAN_LOG) ? log : Log.empty()).startingWith(snapshot);
     }
 
     /** Returns the membership to store in a snapshot up to {@code lastIndex}, or null for the initial membership. */
-    public Membership snapshotMembership(Log log, long lastIndex) {
+    Membership snapshotMembership(Log log, long lastIndex) {
         return log.membershipAt(has(Bug.SNAPSHOT_STALE_CONFIG) ? log.baseIndex() : lastIndex);
     }
 
     /** Returns the last index that a starting server's state machine has applied: the end of the snapshot. */
-    public long appliedAtStart(Log log) {
+    long appliedAtStart(Log log) {
         return has(Bug.NO_REAPPLY_AFTER_RESTART) ? log.lastIndex() : log.baseIndex();
     }
 
@@ -252,7 +252,7 @@ public class Rules {
      * Returns the membership whose votes a candidate needs: the latest one in its log. Null stands for the
      * cluster's initial membership.
      */
-    public Membership candidateMembership(RaftState candidate) {
+    Membership candidateMembership(RaftState candidate) {
         Log log = candidate.log();
         return has(Bug.CAMPAIGN_UNAPPLIED_CONFIG)
                 ? log.membershipAt(Math.max(log.baseIndex(), candidate.lastApplied()))
@@ -262,7 +262,7 @@ public class Rules {
     /**
      * Returns the membership that a leader replicates to: the latest in its log, or null for the initial membership.
      */
-    public Membership leaderMembership(RaftState leader) {
+    Membership leaderMembership(RaftState leader) {
         Log log = leader.log();
         boolean ofEarlierLeader = has(Bug.LEADER_IGNORES_UNCOMMITTED_CONFIG)
                 && log.membershipIndex() > leader.commitIndex()
@@ -271,7 +271,7 @@ public class Rules {
     }
 
     /** Returns the joint membership that a leader appends to begin a change. */
-    public Membership firstStep(Membership current, List<String> target) {
+    Membership firstStep(Membership current, List<String> target) {
         return has(Bug.SINGLE_SERVER_CHANGE) ? oneServerTowards(current, target) : current.changingTo(target);
     }
 
@@ -292,14 +292,14 @@ public class Rules {
      * Returns true if a server outside its latest membership may start an election. The cluster may need it until its
      * removal is committed (thesis §4.2.2).
      */
-    public boolean removedServerCampaigns(RaftState server) {
+    boolean removedServerCampaigns(RaftState server) {
         return server.log().membershipIndex() > server.commitIndex() && !has(Bug.REMOVE_LEADER_WEDGES);
     }
 
     // ---- clients (§8; thesis §6.3, §6.4) ----
 
     /** Returns true if a command of a session has been applied already. */
-    public boolean isDuplicate(long lastSequence, long sequence) {
+    boolean isDuplicate(long lastSequence, long sequence) {
         return sequence <= lastSequence && !has(Bug.DUPLICATE_APPLY);
     }
 
@@ -307,7 +307,7 @@ public class Rules {
      * Returns true if a command with an unknown session implicitly opens that session. This is unsafe if sessions are
      * limited, because the session may have been evicted after the command was first applied.
      */
-    public boolean beginsSession(boolean sessionsAreLimited) {
+    boolean beginsSession(boolean sessionsAreLimited) {
         return !sessionsAreLimited;
     }
 
@@ -317,13 +317,13 @@ public class Rules {
     }
 
     /** Returns true if a leader may serve reads: it has committed an entry of its own term. */
-    public boolean servesReads(RaftState leader) {
+    boolean servesReads(RaftState leader) {
         return leader.log().termAt(leader.commitIndex()) == leader.currentTerm()
                 || has(Bug.READ_INDEX_BEFORE_COMMIT);
     }
 
     /** Returns true if a reply to {@code answeredRound} confirms a read that waits for {@code readRound}. */
-    public boolean confirmsRead(long answeredRound, long readRound) {
+    boolean confirmsRead(long answeredRound, long readRound) {
         return answeredRound >= readRound
                 || has(Bug.READ_BEFORE_QUORUM)
                 || has(Bug.STALE_READ_INDEX_CONTEXT) && answeredRound > 0 && answeredRound >= readRound - 1;
@@ -333,7 +333,7 @@ public class Rules {
      * Returns the lease duration, measured from the start of a heartbeat round that a majority acknowledged. No other
      * leader can be elected during this time.
      */
-    public long leaseNanos(long electionMinNanos, long maxDriftNanos) {
+    long leaseNanos(long electionMinNanos, long maxDriftNanos) {
         return has(Bug.LEASE_READ_SKEW) ? electionMinNanos : electionMinNanos - maxDriftNanos;
     }
 

@@ -3,7 +3,7 @@ package dev.heddle.raft;
 import java.util.Objects;
 
 /** Writes the changes of a step to stable storage. */
-public final class StateWriter {
+final class StateWriter {
 
     private StateWriter() {}
 
@@ -11,7 +11,7 @@ public final class StateWriter {
      * Writes the changes to term, vote and log, with term and vote in one record, and syncs if there were any
      * changes.
      */
-    public static void writeAndSync(RaftState before, RaftState after, Storage storage) {
+    static void writeAndSync(RaftState before, RaftState after, Storage storage) {
         boolean voteChanged = before.currentTerm() != after.currentTerm()
                 || !Objects.equals(before.votedFor(), after.votedFor());
         if (voteChanged) {
