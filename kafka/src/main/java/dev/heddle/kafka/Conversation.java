@@ -32,9 +32,9 @@ final class Conversation implements Wiretap {
     private final ProtocolWords words;
     private final FrameReader requests = new FrameReader(this::request);
     private final FrameReader responses = new FrameReader(this::response);
-    private final Map<Integer, Asked> byCorrelationId = new HashMap<>();
+    private final Map<Integer, OpenRequest> byCorrelationId = new HashMap<>();
 
-    private record Asked(RequestHeader header, ApiMessage request) {}
+    private record OpenRequest(RequestHeader header, ApiMessage request) {}
 
     /** A reader that splits a stream into length-prefixed frames. */
     private static final class FrameReader {
@@ -81,22 +81,22 @@ final class Conversation implements Wiretap {
             RequestHeader header = RequestHeader.parse(frame);
             ApiMessage request = AbstractRequest
                     .parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request.data();
-            byCorrelationId.put(header.correlationId(), new Asked(header, request));
+            byCorrelationId.put(header.correlationId(), new OpenRequest(header, request));
             note(() -> words.request(request));
         }
     }
 
     private void response(ByteBuffer frame) {
-        Asked asked = byCorrelationId.remove(frame.getInt(0));
-        if (asked == null) {
+        OpenRequest open = byCorrelationId.remove(frame.getInt(0));
+        if (open == null) {
             return;
         }
-        AbstractResponse response = AbstractResponse.parseResponse(frame, asked.header);
-        note(() -> words.response(asked.request, response));
-        note(Note.Kind.CHANGE, Note.ASSIGNMENT, () -> words.assignment(asked.request, response.data()));
-        if (asked.request instanceof ProduceRequestData request) {
+        AbstractResponse response = AbstractResponse.parseResponse(frame, open.header);
+        note(() -> words.response(open.request, response));
+        note(Note.Kind.CHANGE, Note.ASSIGNMENT, () -> words.assignment(open.request, response.data()));
+        if (open.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());
-        } else if (asked.request instanceof EndTxnRequestData end
+        } else if (open.request instanceof EndTxnRequestData end
                 && ((EndTxnResponseData) response.data()).errorCode() == 0) {
             List<KafkaRecord> records = acknowledged.ended(end);
             note(() -> ProtocolWords.clause(

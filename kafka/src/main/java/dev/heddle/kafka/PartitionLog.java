@@ -46,7 +46,7 @@ final class PartitionLog {
             if (led != null && (led != log || led.highWatermark() != endOffset)) {
                 log = led;
                 endOffset = led.highWatermark();
-                sort(readBatches());
+                classify(readBatches());
             }
         }
     }
@@ -68,8 +68,8 @@ final class PartitionLog {
         }
     }
 
-    /** Sorts the records of some batches by the outcome of their transactions. */
-    private void sort(List<RecordBatch> batches) {
+    /** Groups the records of some batches by the outcome of their transactions. */
+    private void classify(List<RecordBatch> batches) {
         committed = new ArrayList<>();
         Map<Long, List<KafkaRecord>> byProducer = new HashMap<>();
         for (RecordBatch batch : batches) {

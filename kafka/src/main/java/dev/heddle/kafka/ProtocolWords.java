@@ -40,14 +40,15 @@ final class ProtocolWords {
     private static final int MAX_ITEMS = 4;
 
     private final Function<Uuid, String> topicNames;
-    private final Function<String, List<KafkaRecord>> topics;
+    private final Function<String, List<KafkaRecord>> acknowledged;
     private final String broker;
     /** The last commit of each member of a group. Automatic commits repeat it. */
     private final Map<String, List<String>> lastCommits = new HashMap<>();
 
-    ProtocolWords(Function<Uuid, String> topicNames, Function<String, List<KafkaRecord>> topics, String broker) {
+    ProtocolWords(Function<Uuid, String> topicNames,
+            Function<String, List<KafkaRecord>> acknowledged, String broker) {
         this.topicNames = topicNames;
-        this.topics = topics;
+        this.acknowledged = acknowledged;
         this.broker = broker;
     }
 
@@ -94,7 +95,7 @@ final class ProtocolWords {
 
     /** Returns the words for an offset, with the record before it. Returns nothing for offset 0. */
     private Stream<String> offset(TopicPartition place, long offset) {
-        String after = topics.apply(place.topic()).stream()
+        String after = acknowledged.apply(place.topic()).stream()
                 .filter(record -> record.partition() == place.partition() && record.offset() < offset)
                 .max(Comparator.comparingLong(KafkaRecord::offset)).map(last -> " (after " + quoted(last) + ")")
                 .orElse("");
