@@ -18,10 +18,13 @@ public final class CrashesEndCluster {
             LoopbackCluster.report("a healthy majority has shut down", () -> run(cluster));
         } else {
             // A node that is going to crash. It also ends if the first JVM ends and so closes its input.
-            cluster.start(Integer.parseInt(arguments[0]), 1);
-            System.in.read();
+            try {
+                cluster.start(Integer.parseInt(arguments[0]), 1);
+                System.in.read();
+            } finally {
+                Runtime.getRuntime().halt(0);
+            }
         }
-        Runtime.getRuntime().halt(0);
     }
 
     private static boolean run(LoopbackCluster cluster) throws Exception {

@@ -130,12 +130,14 @@ final class LoopbackCluster {
         boolean run() throws Exception;
     }
 
-    /** Runs an experiment and prints its result. The caller must end the JVM, because nodes are still running. */
+    /** Runs an experiment, prints its result, and ends the JVM. The exit code is 1 if the experiment has failed. */
     static void report(String defect, Experiment experiment) {
         try {
             System.out.println(experiment.run() ? "DEFECT: " + defect : "the defect did not show");
-        } catch (Exception e) {
+            Runtime.getRuntime().halt(0);
+        } catch (Exception | LinkageError e) {
             e.printStackTrace();
+            Runtime.getRuntime().halt(1);
         }
     }
 }

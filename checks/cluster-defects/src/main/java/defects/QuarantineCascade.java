@@ -33,7 +33,6 @@ public final class QuarantineCascade {
 
     public static void main(String[] arguments) {
         LoopbackCluster.report("a victim of a quarantine has shut down another node", QuarantineCascade::run);
-        Runtime.getRuntime().halt(0);
     }
 
     private static boolean run() throws Exception {

@@ -18,7 +18,6 @@ public final class ReceptionistStops {
 
     public static void main(String[] arguments) {
         LoopbackCluster.report("the receptionist has stopped", ReceptionistStops::run);
-        Runtime.getRuntime().halt(0);
     }
 
     private static boolean run() throws Exception {

@@ -13,7 +13,6 @@ public final class RollingUpdate {
 
     public static void main(String[] arguments) {
         LoopbackCluster.report("two singletons ran at the same time", RollingUpdate::run);
-        Runtime.getRuntime().halt(0);
     }
 
     private static boolean run() throws Exception {

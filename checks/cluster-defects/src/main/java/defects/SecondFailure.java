@@ -13,7 +13,6 @@ public final class SecondFailure {
 
     public static void main(String[] arguments) {
         LoopbackCluster.report("two singletons ran at the same time", SecondFailure::run);
-        Runtime.getRuntime().halt(0);
     }
 
     private static boolean run() throws Exception {
