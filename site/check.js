@@ -114,7 +114,7 @@ function run({ place, text, attributes }, folder) {
     ? text.replace(/(time[= ])\d+[mh]\b/gi, (_, option) => `${option}10s`)
     : `trap 'exit 99' ERR\n${text.replace(/(.*\\\n)*.*\n$/, 'trap - ERR\n$&')}`
   const start = Date.now()
-  const { status, stdout } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', `exec 2>&1\n${script}`], {
+  const { status, stdout, error } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', `exec 2>&1\n${script}`], {
     cwd: folder, encoding: 'utf8', input: '', timeout: COMMAND_TIMEOUT_MILLIS, maxBuffer: Infinity,
     env: {
       ...process.env,
@@ -124,7 +124,8 @@ function run({ place, text, attributes }, folder) {
   })
   counts.run++
   console.log(`${place}: ran for ${Math.round((Date.now() - start) / 1000)} s`)
-  if (status !== expected) fail(place, `exit code ${status} instead of ${expected}\n${stdout}`)
+  if (error) fail(place, `cannot run the block in ${folder}: ${error.message}\n${stdout ?? ''}`)
+  else if (status !== expected) fail(place, `exit code ${status} instead of ${expected}\n${stdout}`)
   return stdout ?? ''
 }
 

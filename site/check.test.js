@@ -16,6 +16,7 @@ const MISTAKES = [
   [block('java', 'scenario.missing();'), 'method missing()'],
   [block('sh', 'exit 3'), 'exit code 3 instead of 0'],
   [block('sh exit=1', 'false\ntrue'), 'instead of 1'],
+  [block('sh in=missing', 'true'), 'cannot run the block in'],
   [block('text output', 'unsaid'), "'unsaid' is not in the output"],
   [block('scala from=pom.xml', 'val x'), "'val x' is not in pom.xml"],
   [block('bash', 'true'), 'nothing checks this bash block'],
