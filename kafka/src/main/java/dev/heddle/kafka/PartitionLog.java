@@ -23,8 +23,9 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 final class PartitionLog {
     private final TopicPartition name;
     private BrokerProcess leader;
-    /** The log that was last read, and the offset up to which it was read. */
+    /** The log that was last read, its leader's epoch, and the offset up to which it was read. */
     private UnifiedLog log;
+    private int readEpoch;
     private long endOffset;
     private List<KafkaRecord> committed = List.of();
     private List<KafkaRecord> notAborted = List.of();
@@ -43,8 +44,9 @@ final class PartitionLog {
         for (BrokerProcess broker : running) {
             UnifiedLog led = broker.logIfLeader(name, epoch);
             leader = led == null ? leader : broker;
-            if (led != null && (led != log || led.highWatermark() != endOffset)) {
+            if (led != null && (led != log || epoch != readEpoch || led.highWatermark() != endOffset)) {
                 log = led;
+                readEpoch = epoch;
                 endOffset = led.highWatermark();
                 classify(readBatches());
             }
