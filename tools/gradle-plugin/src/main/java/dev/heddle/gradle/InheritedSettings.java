@@ -13,7 +13,7 @@ import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
 
 /**
  * The settings that one test task takes from another. Values that the build has given to the inheriting task have
- * precedence, and exclusions add up.
+ * precedence, except for the encoding, the locale and the temporary folder. Exclusions add up.
  */
 record InheritedSettings(Test from, Test to) {
     private static final String MANAGED_PROPERTY =

@@ -25,7 +25,11 @@ public final class StaleOwner {
         List<ActorSystem> controllers = List.of(OdlNode.start(1), OdlNode.start(2), OdlNode.start(3));
         ActorSystem second = controllers.get(1);
         ask(second, "register");
-        while (!ask(second, "owner?").equals(true) || !allAreUp(second)) {
+        for (int seconds = 0; !ask(second, "owner?").equals(true) || !allAreUp(second); seconds++) {
+            if (seconds == OBSERVED_SECONDS) {
+                System.err.println("the cluster has not formed within " + seconds + " s");
+                Runtime.getRuntime().halt(1);
+            }
             TimeUnit.SECONDS.sleep(1);
         }
         System.out.println("the second controller owns the device");
