@@ -33,6 +33,8 @@ interface TimedNodeFault extends NodeAction {
             String verb, double low, double high, long shortestMillis, Predicate<World> hasEffect, Factory factory) {
         Move move = new Move.WhileBusy(verb, low, high) {
             private static final double LONGEST_MILLIS = 60_000;
+            /** A fault at a call should outlast something, such as a lease or the interval between commits. */
+            private static final long SHORTEST_AIMED_MILLIS = 3_000;
 
             @Override
             public boolean needsSimulatedTime() {
@@ -46,16 +48,16 @@ interface TimedNodeFault extends NodeAction {
 
             @Override
             public Action at(World world, int i, Rng rng) {
-                return draw(world.nodeThatIs(true, i), rng);
+                return draw(world.nodeThatIs(true, i), shortestMillis, rng);
             }
 
             @Override
             public ExternalAction before(Pending call, Rng rng) {
-                return draw(call.receiver().node(), rng);
+                return draw(call.receiver().node(), SHORTEST_AIMED_MILLIS, rng);
             }
 
-            private ExternalAction draw(Node node, Rng rng) {
-                return factory.of(node.name(), (long) rng.nextLogUniform(shortestMillis, LONGEST_MILLIS));
+            private ExternalAction draw(Node node, long fromMillis, Rng rng) {
+                return factory.of(node.name(), (long) rng.nextLogUniform(fromMillis, LONGEST_MILLIS));
             }
         };
         return new FaultKind(verb, new Verb(verb + " n1 3s", (form, rest) -> read(form, rest, factory)), move);
