@@ -12,10 +12,9 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +42,7 @@ public final class SimulatedProcess {
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};
     Consumer<Throwable> onCatch;
     Runnable onThreadEnd = () -> {};
-    private final Set<String> expected = new HashSet<>();
+    private final Map<String, Runnable> peerChecks = new LinkedHashMap<>();
     private final Node node;
     private final int incarnation;
     private final Workers workers = new Workers(this, "main");
@@ -199,19 +198,27 @@ public final class SimulatedProcess {
      * @param appeared returns true if the peer exists by now
      */
     public void expectPeer(String action, BooleanSupplier appeared) {
-        String remedy = "add the peer to the scenario, as a process or a service; see docs/applications.md";
+        String remedy = "add the peer to the scenario, as a process or a service, such as H2Database.at(url, schema)"
+                + " or Kafka.at(address); see docs/services.md";
         if (!hasPeers()) {
             Carrier.deny(action, "put the connection behind an interface, and give the application an"
                     + " implementation that answers from memory");
-        } else if (expected.add(action)) {
+        } else if (!peerChecks.containsKey(action)) {
             String line = node.name() + " " + action + Frames.caller();
             UncontrolledBehavior behavior = new UncontrolledBehavior(line, remedy, new IllegalStateException(line));
-            jvm.port.arm(new EnvironmentTimer(node, "peer-check", jvm.port.nowNanos() + PEER_NANOS, () -> {
+            Runnable check = () -> {
                 if (jvm.port.faultFree() && !appeared.getAsBoolean()) {
                     denied(behavior);
                 }
-            }));
+            };
+            peerChecks.put(action, check);
+            jvm.port.arm(new EnvironmentTimer(node, "peer-check", jvm.port.nowNanos() + PEER_NANOS, check));
         }
+    }
+
+    /** Denies the attempts to reach {@linkplain #expectPeer peers} that are still missing, without waiting longer. */
+    public void denyMissingPeers() {
+        peerChecks.values().forEach(Runnable::run);
     }
 
     /**

@@ -84,10 +84,10 @@ public enum SpecialCase {
     /** Compressors that Kafka's clients use. Their native code only computes, so it may be loaded. */
     HARMLESS_NATIVE_CODE("com.github.luben.zstd.", "org.xerial.snappy."),
     /**
-     * Netty uses the JDK's sockets if its native code is missing, so Heddle reports that code as missing instead of
-     * rejecting the execution.
+     * Netty and Tomcat use the JDK's sockets if their native code is missing, so Heddle reports that code as missing
+     * instead of rejecting the execution.
      */
-    WITHOUT_NATIVE_CODE("*.netty");
+    WITHOUT_NATIVE_CODE("*.netty", "org.apache.tomcat.jni.");
 
     private final String[] names;
 

@@ -144,7 +144,8 @@ final class Deeds {
                                 ? null : creation(note);
             case WRITE -> !isWorthTelling(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
-            case READ -> users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
+            case READ -> note.about().startsWith(Note.TABLE)
+                    || users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
             case LOG -> note.about().matches("DEBUG|TRACE|STACK") || note.site().callee().equals("poll") ? null
                     : with(note,
                             note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG,

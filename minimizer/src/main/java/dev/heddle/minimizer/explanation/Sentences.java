@@ -154,7 +154,9 @@ public final class Sentences {
         Event event = execution.event(step);
         AnnotatedExecution.Creation origin = execution.origin(event);
         boolean own = EventShape.handover(event) != null && deeds.isOwn(EventShape.handover(event));
-        if (execution.isIntervention(step) || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
+        if (onlyCarriesSql(step, done)) {
+            return FAINT;
+        } else if (execution.isIntervention(step) || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
             boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
         } else if (execution.isOfServer(step) || onlyPolls(step, done)) {
@@ -175,6 +177,13 @@ public final class Sentences {
                     : !done.isEmpty() || runsApplication ? MINOR : own && run.task().equals("start") ? FAINT : SILENT;
         }
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
+    }
+
+    /** Returns true if a step only sends or delivers a statement or its result. The step that runs it says more. */
+    private boolean onlyCarriesSql(int step, List<Note> done) {
+        return execution.event(step) instanceof Run run && !execution.has(step, Kind.FAILED_CALL)
+                && done.stream().allMatch(deed -> deed.text().startsWith("sends \"sql "))
+                && (!done.isEmpty() || run.task().matches("(sql|result of) .*"));
     }
 
     /** Returns true if a step only goes on waiting in a loop that runs all the time. */

@@ -144,6 +144,7 @@ final class MainThread {
 
     /** Ends a failed start as rejected if a call has been refused, because the application may have needed it. */
     private void rejectIfRefused(String failure, Throwable thrown) {
+        host.process().denyMissingPeers();
         if (!port.refusals().isEmpty()) {
             UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
             port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was refused; then its start " + failure,

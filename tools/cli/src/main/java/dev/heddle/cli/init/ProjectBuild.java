@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The build of a user's project, which is asked for the class path of the application. */
+/**
+ * The build of a user's project, which is asked for the class path of the application. That includes the dependencies
+ * of tests, because a scenario may need some, such as H2.
+ */
 record ProjectBuild(Path project, BuildTool tool) {
     private static final Path GRADLE_FILE = Path.of("src/heddle/class-path.gradle");
     private static final String GRADLE_SCRIPT = """
@@ -20,7 +23,7 @@ record ProjectBuild(Path project, BuildTool tool) {
             allprojects {
                 if (projectDir == gradle.startParameter.currentDir) {
                     tasks.register('printClassPath') {
-                        def classPath = project.sourceSets.main.runtimeClasspath
+                        def classPath = project.sourceSets.main.output + project.configurations.testRuntimeClasspath
                         dependsOn classPath
                         doLast { println classPath.filter { it.exists() }.asPath }
                     }
@@ -50,7 +53,7 @@ record ProjectBuild(Path project, BuildTool tool) {
             String target = quoted(module.resolve("target").toString());
             return List.of(
                     program("mvnw", "mvn") + " -q" + (root ? "" : " -pl " + folder + " -am") + " compile"
-                            + " dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/class-path",
+                            + " dependency:build-classpath -Dmdep.outputFile=target/class-path",
                     "APP=" + target + "/classes:$(cat " + target + "/class-path)");
         } else if (tool == BuildTool.GRADLE) {
             // Gradle resolves the script's path from the folder of the module.
@@ -60,7 +63,8 @@ record ProjectBuild(Path project, BuildTool tool) {
         String scope = root ? "" : sbtProject(module) + "/";
         // The first command shows errors of the compiler, which sbt prints to standard output.
         return List.of("sbt " + quoted(scope + "compile"),
-                "APP=$(sbt -batch -no-colors " + quoted("export " + scope + "Runtime/fullClasspath") + " | tail -n 1)");
+                "APP=$(sbt -batch -no-colors " + quoted("export " + scope + "Test/dependencyClasspath")
+                        + " | tail -n 1)");
     }
 
     private String program(String wrapper, String installed) {
