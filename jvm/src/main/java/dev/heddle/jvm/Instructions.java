@@ -233,6 +233,18 @@ public final class Instructions {
         }
     }
 
+    /**
+     * Called when a file may have become empty. Another thread can see it so, even if the application writes it with
+     * one call such as {@code Files.write}.
+     */
+    public static void openedForWriting() {
+        SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
+        Note.Site site = thread == null ? Note.Site.NONE : Frames.site(thread.process::isApplication);
+        if (site.callee().matches("(write|copy).*|newOutputStream|newBufferedWriter")) {
+            operation(true, site.place().replace(' ', '_'));
+        }
+    }
+
     /** Called before an access to an element of an array. */
     public static void element(Object array, int index, boolean writes, String place) {
         SimulatedThread thread = SharedAccesses.watching == 0 || array == null ? null : SimulatedThread.current();

@@ -51,6 +51,22 @@ class NotingTest {
                 """);
     }
 
+    @Test
+    void namesATimerThatIsNotSetAgain() throws IOException {
+        assertTells("reminder crashes, so the timer .*ring.* is lost", "reminder", Losses::reminder, """
+                at 1s command c1 -> reminder set
+                at 2s crash reminder
+                at 3s recover reminder
+                at 4s command c1 -> reminder check
+                at 5s end
+                """);
+    }
+
+    @Test
+    void namesTheServerWithoutWhichAStartFails() throws IOException {
+        assertTells("(?s)connected to localhost:5432.*H2Database", "database", Losses::database, "at 5s end\n");
+    }
+
     private void assertTells(String fact, String method, ScenarioSupplier scenario, String events) throws IOException {
         Path file = Files.writeString(folder.resolve("loss.schedule"), """
                 heddle-schedule 2

@@ -18,6 +18,7 @@ import akka.stream.javadsl.Source;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,5 +110,31 @@ public final class Losses {
             Thread.sleep(60_000);
         })).uses(starts).tolerates(Fault.CRASH, Fault.STORAGE, Fault.OUTAGE)
                 .sometimes("started", s -> true);
+    }
+
+    /** An actor that sets its timer for a command, but not after a restart. */
+    static final class Reminder extends AbstractActorWithTimers {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("set", any -> getTimers().startSingleTimer("ring", "ring", Duration.ofMinutes(1)))
+                    .matchEquals("check", any -> {
+                        if (!getTimers().isTimerActive("ring")) {
+                            throw new IllegalStateException("no reminder");
+                        }
+                    }).build();
+        }
+    }
+
+    public static Scenario reminder() {
+        var reminder = node("reminder", n -> new Reminder());
+        return Scenario.of(reminder).clientsSend(reminder, rng -> rng.oneOf("set", "check")).tolerates(Fault.CRASH);
+    }
+
+    public static Scenario database() {
+        return Scenario.processes(Scenario.process("server", arguments -> {
+            Thread.sleep(2_000);
+            new Socket("localhost", 5432).close();
+        }));
     }
 }

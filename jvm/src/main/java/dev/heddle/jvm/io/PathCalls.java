@@ -1,5 +1,6 @@
 package dev.heddle.jvm.io;
 
+import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.files.ErrnoException;
@@ -95,8 +96,12 @@ public final class PathCalls {
             options.add(StandardOpenOption.WRITE);
         }
         boolean follow = (flags & NO_FOLLOW) == 0 && !options.contains(StandardOpenOption.CREATE_NEW);
-        return Unix.ask(
+        int descriptor = Unix.ask(
                 () -> Descriptors.add(Descriptors.files().open(locate(directory, path, follow), options, permissions)));
+        if (options.contains(StandardOpenOption.WRITE)) {
+            Instructions.openedForWriting();
+        }
+        return descriptor;
     }
 
     @Intercept.Native(value = CALL + "dup", when = "isSimulated")

@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The rewriting that marks the places at which one method can be preempted: locks, sends, operations of concurrent
- * classes, and accesses to fields, arrays, collections and other mutable objects.
+ * classes, and accesses to files, fields, arrays, collections and other mutable objects.
  */
 final class PreemptionPoints implements Opcodes {
 
@@ -39,6 +39,11 @@ final class PreemptionPoints implements Opcodes {
             Pattern.compile("Ljava/(util/\\w*(Collection|List|Set|Map|Queue|Deque)|lang/Iterable);");
     /** The classes that hold a local {@code var} which a Scala function has captured. */
     private static final Pattern CAPTURED_VARIABLE = Pattern.compile("scala/runtime/\\w+Ref");
+    /** The constructors that empty a file, and the other calls that read or change files. */
+    private static final Pattern OPENS_FILE = Pattern.compile("java/io/File(OutputStream|Writer)\\.<init>");
+    private static final Pattern USES_FILE = Pattern.compile("java/(nio/file/Files|nio/channels/FileChannel"
+            + "|io/RandomAccessFile)\\..*|java/io/File(\\w+Stream|Reader|Writer)\\.(<init>|write|flush|close)"
+            + "|java/io/File\\.(exists|isFile|isDirectory|length|delete|renameTo|createNewFile|mkdirs?|list\\w*)");
     private static final String BUILDER = "java/lang/StringBuilder";
     private static final Type OBJECT = Type.getType(Object.class);
     /** The types on the stack of the elements that the instructions from IASTORE to SASTORE write. */
@@ -100,6 +105,9 @@ final class PreemptionPoints implements Opcodes {
             }
             if (callback && code[i].getOpcode() >= IRETURN && code[i].getOpcode() <= ARETURN) {
                 method.instructions.insertBefore(code[i], call(Handlers.Fixed.OPERATION, flag(true)));
+            }
+            if (code[i] instanceof MethodInsnNode call && OPENS_FILE.matcher(call.owner + "." + call.name).matches()) {
+                method.instructions.insert(call, call(Handlers.Fixed.OPERATION, flag(true)));
             }
             if (code[i] instanceof MethodInsnNode call && creates(call)) {
                 method.instructions.insert(call, call(Handlers.Fixed.CREATED, new InsnNode(DUP)));
@@ -196,7 +204,9 @@ final class PreemptionPoints implements Opcodes {
     }
 
     private InsnList beforeCall(MethodInsnNode call) {
-        if (call.owner.startsWith("[") || call.name.equals("<init>")
+        if (USES_FILE.matcher(call.owner + "." + call.name).matches()) {
+            return call(Handlers.Fixed.OPERATION, flag(true));
+        } else if (call.owner.startsWith("[") || call.name.equals("<init>")
                 || call.owner.equals(BUILDER) && concatenations > 0) {
             return Code.of();
         } else if (isConcurrent(call.owner)) {

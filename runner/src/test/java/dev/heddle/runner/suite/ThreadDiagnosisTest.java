@@ -27,4 +27,9 @@ class ThreadDiagnosisTest {
                 "(\\d)\\. \\S+ +second starts.*\\d\\. \\S+ +first starts"
                         + ".*It passes if this happens before step \\1: first starts");
     }
+
+    @Test
+    void aFileCanBeSeenBeforeItIsWritten() throws ClassNotFoundException {
+        assertExplained("HalfWritten", "expectsTheOldOrTheNewText", "flaky.*writer.*is preempted");
+    }
 }
