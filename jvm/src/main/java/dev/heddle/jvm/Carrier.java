@@ -192,6 +192,22 @@ public final class Carrier {
     }
 
     /**
+     * Rejects the execution in which this thread defines a class that cannot be rewritten. Also works {@link #outside}
+     * of the simulation, where classes are defined.
+     *
+     * @return bytes that the JVM refuses, so that no later execution finds the class loaded
+     */
+    public static byte[] refuseClass(Throwable cause) {
+        Carrier carrier = of(Thread.currentThread());
+        if (carrier != null) {
+            carrier.home.port.uncontrolled(new UncontrolledBehavior(
+                    "the application defined a class that Heddle cannot rewrite (" + cause + ")",
+                    "split the method or class if it is too large; otherwise please report this", cause));
+        }
+        return new byte[1];
+    }
+
+    /**
      * Loads a class {@link #outside} of the simulation. Uses no lambda, because the JVM would load further classes to
      * link it.
      */

@@ -2,6 +2,7 @@ package dev.heddle.probe;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
@@ -59,7 +60,16 @@ public final class Probe {
         jvm.addTransformer(new ClassFileTransformer() {
             @Override
             public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain in, byte[] bytes) {
-                return loader == null || name == null || name.startsWith("dev/heddle/") ? null : hooked(name, bytes);
+                if (loader == null || name == null || name.startsWith("dev/heddle/")) {
+                    return null;
+                }
+                try {
+                    return hooked(name, bytes);
+                } catch (RuntimeException | Error e) {
+                    // The JVM would ignore the exception, and the framework's tests would be left out without a word.
+                    fail("cannot rewrite " + name + ": " + e);
+                    return null;
+                }
             }
         });
     }
@@ -116,8 +126,7 @@ public final class Probe {
             hook.collect(receiver, argument, TESTS);
         } catch (Throwable e) {
             // A framework would catch the exception, and its tests would be left out without a word.
-            failed = true;
-            TestLaunch.writeFailure("Heddle cannot list the tests of this framework; please report this: " + e, result);
+            fail(e.toString());
         }
         if (hook.runsTests && !failed) {
             Stream.of(receiver, argument).map(value -> value.getClass().getProtectionDomain().getCodeSource())
@@ -125,6 +134,16 @@ public final class Probe {
                     .forEach(source -> FRAMEWORK_JARS
                             .add(Path.of(URI.create(source.getLocation().toString())).toString()));
             launch(receiver.getClass().desiredAssertionStatus()).write(result);
+        }
+    }
+
+    private static synchronized void fail(String reason) {
+        failed = true;
+        try {
+            TestLaunch.writeFailure(
+                    "Heddle cannot list the tests of this framework; please report this: " + reason, result);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -35,6 +35,9 @@ import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
 /** Code that would reach beyond the simulation is refused, with its place. */
 @ExtendWith(Rewritten.class)
@@ -170,5 +173,36 @@ class RefusalTest {
                 throw new UnsatisfiedLinkError("unsupported platform");
             }
         });
+    }
+
+    /** Returns a valid class whose method has no room for the code that intercepts its locks. */
+    private static byte[] classAtTheSizeLimit() {
+        ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.visit(Opcodes.V17, 0, "dev/heddle/programs/Huge", null, "java/lang/Object", null);
+        MethodVisitor method = type.visitMethod(0, "lock", "()V", null, null);
+        for (int i = 0; i < 30_000; i++) {
+            method.visitVarInsn(Opcodes.ALOAD, 0);
+            method.visitInsn(i % 2 == 0 ? Opcodes.MONITORENTER : Opcodes.MONITOREXIT);
+        }
+        method.visitInsn(Opcodes.RETURN);
+        method.visitMaxs(0, 0);
+        return type.toByteArray();
+    }
+
+    @Test
+    void classesThatCannotBeRewritten() {
+        byte[] bytes = classAtTheSizeLimit();
+        Program inPlugin = () -> new ClassLoader() {
+            @Override
+            protected Class<?> findClass(String name) {
+                return defineClass(name, bytes, 0, bytes.length);
+            }
+        }.findClass("dev.heddle.programs.Huge");
+
+        for (Program define : List.<Program>of(inPlugin, () -> MethodHandles.lookup().defineClass(bytes))) {
+            String story = story(() -> assertThrows(ClassFormatError.class, define::run));
+            assertTrue(story.matches("refused: the application defined a class that Heddle cannot rewrite.*Huge.*"),
+                    story);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.machine;
 
+import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.RewriterOwner;
@@ -14,7 +15,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.MethodTooLargeException;
 
 /**
  * The classes that libraries such as Guice generate while they run. Each process generates them again, under the same
@@ -71,9 +73,11 @@ public final class GeneratedClasses {
     private static byte[] rewrite(ClassLoader loader, byte[] bytes) {
         try {
             return loader instanceof RewriterOwner owner ? owner.rewriter().rewriteGenerated(bytes) : bytes;
-        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
-            // The JVM reports the invalid class in its own way.
-            return bytes;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            Throwable cause = e.getCause();
+            boolean isValid = cause instanceof MethodTooLargeException || cause instanceof ClassTooLargeException;
+            // The JVM reports an invalid class in its own way.
+            return isValid ? Carrier.refuseClass(cause) : bytes;
         }
     }
 

@@ -49,7 +49,7 @@ public final class LoadingCalls {
             known = known.getParent();
         }
         if (known == null) {
-            SimulatedJvm.runOutside(() -> JdkRewriter.addPluginLoader(loader));
+            SimulatedJvm.runOutside(() -> JdkRewriter.addPluginLoader(loader, Carrier::refuseClass));
         }
     }
 

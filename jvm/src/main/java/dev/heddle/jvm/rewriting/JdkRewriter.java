@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -63,9 +65,12 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "sun/nio/fs/UnixFileSystemProvider", "sun/nio/fs/UnixSecureDirectoryStream",
             "sun/nio/fs/UnixUserDefinedFileAttributeView", "sun/nio/fs/UnixUserPrincipals");
 
-    /** The class loaders that applications have created. Their classes are rewritten like {@link #CALLERS}. */
-    private static final Set<ClassLoader> PLUGIN_LOADERS =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    /**
+     * The class loaders that applications have created, each with its handler of failures. Their classes are rewritten
+     * like {@link #CALLERS}.
+     */
+    private static final Map<ClassLoader, Function<Throwable, byte[]>> PLUGIN_LOADERS =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     private static volatile JdkRewriter installed;
 
@@ -121,9 +126,13 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    /** Intercepts calls and locks in the classes that a loader of the application defines from now on. */
-    public static void addPluginLoader(ClassLoader loader) {
-        PLUGIN_LOADERS.add(loader);
+    /**
+     * Intercepts calls and locks in the classes that a loader of the application defines from now on.
+     *
+     * @param onFailure returns the bytes that replace a class which cannot be rewritten
+     */
+    public static void addPluginLoader(ClassLoader loader, Function<Throwable, byte[]> onFailure) {
+        PLUGIN_LOADERS.put(loader, onFailure);
     }
 
     public static boolean isInstalled() {
@@ -248,13 +257,17 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
-        if (loader != null && old == null && PLUGIN_LOADERS.contains(loader)) {
-            return rewritePlugin(loader, bytes);
-        }
+        boolean isPlugin = loader != null && old == null && PLUGIN_LOADERS.containsKey(loader);
         try {
+            if (isPlugin) {
+                return rewritePlugin(loader, bytes);
+            }
             return name != null && isRewritten(loader, name) ? rewrite(name, bytes) : null;
         } catch (RuntimeException | Error e) {
-            // Record the exception, because the JVM ignores the exceptions of a transformer.
+            // The JVM would ignore the exception of a transformer, and define the class unchanged.
+            if (isPlugin) {
+                return PLUGIN_LOADERS.get(loader).apply(e);
+            }
             failure = cannotRewrite(name.replace('/', '.'), e);
             return null;
         }
