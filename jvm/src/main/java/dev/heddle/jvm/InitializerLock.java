@@ -1,11 +1,14 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.fuzz.WallClock;
-
+import dev.heddle.harness.fuzz.Watchdog;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
 
 /**
  * The reentrant lock for running an initializer whose values may turn out to be constants. All simulations must get the
@@ -15,43 +18,94 @@ import java.util.concurrent.TimeUnit;
 final class InitializerLock {
     private static final Map<ClassLoader, InitializerLock> ALL = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /**
-     * The time without progress after which a user goes on without this lock. The owner may be waiting for a real lock
-     * that this user holds, such as that of a class which the JVM is initializing.
-     */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long POLL_NANOS = 200_000;
+    private static final int IDLE_POLLS = 20_000;
 
+    /** The number of polls in a row without any work of the owner, after which it counts as blocked. */
+    private final int maxIdlePolls;
+    private final ToLongFunction<Thread> cpuNanos;
+    /** The thread of each initializer that the owner is in, the latest first. */
+    private final Deque<Thread> runners = new ArrayDeque<>();
     /** A simulation, a thread outside of all simulations, or null. */
     private Object owner;
-    private int initializers;
-    private volatile long lastProgressNanos;
+    private long changes;
+    /** True if a user has given up since the last change, so that the next user need not wait again. */
+    private volatile boolean stuck;
 
-    static InitializerLock of(ClassLoader loader) {
-        return ALL.computeIfAbsent(loader, unknown -> new InitializerLock());
+    /**
+     * The work that the owner has done.
+     *
+     * @param progress a number that grows if an initializer begins or ends, or a class is loaded
+     */
+    private record OwnerSample(long progress, long cpuNanos) {}
+
+    InitializerLock(int maxIdlePolls, ToLongFunction<Thread> cpuNanos) {
+        this.maxIdlePolls = maxIdlePolls;
+        this.cpuNanos = cpuNanos;
     }
 
-    /** Waits until no other user is in such an initializer. Returns true if the user has got the lock. */
+    static InitializerLock of(ClassLoader loader) {
+        return ALL.computeIfAbsent(loader, unknown -> new InitializerLock(
+                IDLE_POLLS, thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())));
+    }
+
+    /**
+     * Waits until no other user is in such an initializer, however slowly that user works.
+     *
+     * @return false if the user has to go on without the lock, because the owner hangs or is blocked. The owner may
+     *     need a real lock that this user holds, such as that of a class which the JVM is initializing.
+     */
     boolean acquire(Object user) {
+        return tryAcquire(user) || !stuck && Watchdog.excusing(() -> awaitOwner(user));
+    }
+
+    private boolean awaitOwner(Object user) {
+        long hangNanos = Watchdog.stepLimitNanos();
+        OwnerSample atProgress = sample();
+        OwnerSample last = atProgress;
+        int idlePolls = 0;
         while (!tryAcquire(user)) {
-            if (WallClock.nanos() - lastProgressNanos > PATIENCE_NANOS) {
+            OwnerSample now = sample();
+            idlePolls = now.equals(last) ? idlePolls + 1 : 0;
+            atProgress = now.progress() == last.progress() ? atProgress : now;
+            last = now;
+            if (idlePolls > maxIdlePolls || now.cpuNanos() - atProgress.cpuNanos() > hangNanos) {
+                stuck = true;
                 return false;
             }
-            Thread.yield();
+            pause();
         }
         return true;
+    }
+
+    /** Waits until the next poll, even if the thread is interrupted. */
+    private static void pause() {
+        boolean interrupted = Thread.interrupted();
+        LockSupport.parkNanos(POLL_NANOS);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized OwnerSample sample() {
+        return new OwnerSample(changes + ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount(),
+                runners.isEmpty() ? 0 : cpuNanos.applyAsLong(runners.peek()));
     }
 
     private synchronized boolean tryAcquire(Object user) {
         if (owner == null || owner == user) {
             owner = user;
-            initializers++;
-            lastProgressNanos = WallClock.nanos();
+            runners.push(Thread.currentThread());
+            changes++;
+            stuck = false;
         }
         return owner == user;
     }
 
     synchronized void release() {
-        owner = --initializers == 0 ? null : owner;
-        lastProgressNanos = WallClock.nanos();
+        runners.remove(Thread.currentThread());
+        owner = runners.isEmpty() ? null : owner;
+        changes++;
+        stuck = false;
     }
 }

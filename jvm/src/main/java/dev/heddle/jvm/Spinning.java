@@ -210,7 +210,7 @@ final class Spinning {
     }
 
     private void pause(long shortestNanos) {
-        long limitNanos = LIMIT_FACTOR * Watchdog.Limit.ofStep("", "").nanos();
+        long limitNanos = LIMIT_FACTOR * Watchdog.stepLimitNanos();
         if (thread.pool != null && pausedNanos >= limitNanos) {
             throw thread.refuse(
                     "has been running in a loop for " + TimeUnit.NANOSECONDS.toSeconds(limitNanos)

@@ -5,6 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -20,6 +22,8 @@ record ThreadSample(
         Activity activity, long wallNanos, long cpuNanos, long processCpuNanos, long loadedClasses, Heap heap) {
     /** The maximum time that counts between two samples, because the machine may have been suspended. */
     static final long LONGEST_GAP_NANOS = 200_000_000L;
+    /** The ids of the threads that {@linkplain Watchdog#excusing wait for another worker}. */
+    static final Set<Long> EXCUSED = ConcurrentHashMap.newKeySet();
 
     /** A thread or process is idle if its CPU time is below {@code 1 / IDLE_PART} of the elapsed time. */
     private static final int IDLE_PART = 50;
@@ -35,7 +39,7 @@ record ThreadSample(
         WAITING,
         /** Runs native code, which may compute or wait for input. */
         NATIVE,
-        /** Stopped by a debugger. */
+        /** Stopped by a debugger, or waits for another worker. */
         SUSPENDED
     }
 
@@ -70,7 +74,7 @@ record ThreadSample(
             return Activity.RUNNING;
         }
         StackTraceElement[] stack = info.getStackTrace();
-        if (info.isSuspended()) {
+        if (info.isSuspended() || EXCUSED.contains(info.getThreadId())) {
             return Activity.SUSPENDED;
         } else if (Stream.of(stack).anyMatch(ThreadSample::loadsClass)) {
             return Activity.LOADING_CLASSES;

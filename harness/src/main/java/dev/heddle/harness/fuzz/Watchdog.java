@@ -1,9 +1,11 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.thread.ExecutionThreads;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -68,10 +70,9 @@ public final class Watchdog {
      */
     public record Limit(long nanos, String activity, String remedy) {
 
-        /** Returns the limit of one step: 10 s, or the value of the system property {@link #PROPERTY}. */
+        /** Returns the limit of one step. */
         public static Limit ofStep(String activity, String remedy) {
-            return new Limit(
-                    Durations.nanos(System.getProperty(PROPERTY, "")).orElse(DEFAULT_LIMIT_NANOS), activity, remedy);
+            return new Limit(stepLimitNanos(), activity, remedy);
         }
 
         /** Returns the limit of longer work, such as a whole test. */
@@ -102,6 +103,23 @@ public final class Watchdog {
         this.first = first;
         this.progress = progress;
         this.sampler = sampler;
+    }
+
+    /** Returns the CPU time that one step may take: 10 s, or the value of the system property {@link #PROPERTY}. */
+    public static long stepLimitNanos() {
+        String given = System.getProperty(PROPERTY, "");
+        return given.isEmpty() ? DEFAULT_LIMIT_NANOS : Durations.nanos(given).orElseThrow(
+                () -> HookError.wrong(PROPERTY, "must be a positive duration, was '" + given + "'; " + Durations.FORM));
+    }
+
+    /** Runs a wait for another worker, whose time does not count as that of the calling thread. */
+    public static boolean excusing(BooleanSupplier wait) {
+        ThreadSample.EXCUSED.add(Thread.currentThread().getId());
+        try {
+            return wait.getAsBoolean();
+        } finally {
+            ThreadSample.EXCUSED.remove(Thread.currentThread().getId());
+        }
     }
 
     /** Returns a report if the work has reached its limit, or null. Must be called several times a second. */

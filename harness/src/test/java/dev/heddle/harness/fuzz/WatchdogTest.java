@@ -17,6 +17,7 @@ import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -208,5 +209,13 @@ class WatchdogTest {
         classes++;
         assertEquals(0, hangsAfter(Activity.LOADING_CLASSES, 1, 1, 1));
         assertTrue(hangsAfter(Activity.RUNNING, 1, 1, LOOKS * 6 / 10) > 0, "loading a class has reset the budget");
+    }
+
+    @Test
+    void aWaitForAnotherWorkerDoesNotCount() {
+        BooleanSupplier isSuspended = () -> ThreadSample.of(Thread.currentThread()).activity() == Activity.SUSPENDED;
+
+        assertTrue(Watchdog.excusing(isSuspended));
+        assertFalse(isSuspended.getAsBoolean());
     }
 }
