@@ -78,7 +78,7 @@ public interface Check {
     /** Sets the maximum number of deliveries in an execution; 0 for the scenario's limits. */
     Check maxDeliveries(long value);
 
-    /** Sets the number of workers; 1 by default, and for a value below 1. It does not change the result. */
+    /** Sets the number of workers; 1 by default. It does not change the result. */
     Check jobs(int value);
 
     /** Sets the folder of schedules that are replayed first; {@code src/test/heddle} by default. */

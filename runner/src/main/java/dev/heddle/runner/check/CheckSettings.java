@@ -72,7 +72,7 @@ public final class CheckSettings implements Check {
 
     @Override
     public CheckSettings executions(long value) {
-        executions = value;
+        executions = requireNotNegative("executions", value);
         return this;
     }
 
@@ -92,6 +92,13 @@ public final class CheckSettings implements Check {
     public CheckSettings minimizeTime(String value) {
         minimizeNanos = limit("minimizeTime", value);
         return this;
+    }
+
+    private static long requireNotNegative(String setting, long value) {
+        if (value < 0) {
+            throw new UsageException(setting + " must be 0 or more, was " + value);
+        }
+        return value;
     }
 
     /** Parses a time limit into nanoseconds. Returns {@link Long#MAX_VALUE} for an empty text. */
@@ -171,13 +178,13 @@ public final class CheckSettings implements Check {
 
     @Override
     public CheckSettings maxDeliveries(long value) {
-        maxDeliveries = value;
+        maxDeliveries = requireNotNegative("maxDeliveries", value);
         return this;
     }
 
     @Override
     public CheckSettings jobs(int value) {
-        jobs = Math.max(1, value);
+        jobs = UsageException.requirePositive("jobs", value);
         return this;
     }
 

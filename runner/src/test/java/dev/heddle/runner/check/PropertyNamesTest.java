@@ -73,4 +73,13 @@ class PropertyNamesTest {
         assertTrue(found.contains("heddle.skip"), found.toString());
         return found;
     }
+
+    @Test
+    void aNumberOutOfRangeIsRefused() {
+        CheckSettings check = new CheckSettings();
+        assertEquals("executions must be 0 or more, was -1",
+                assertThrows(UsageException.class, () -> check.executions(-1)).getMessage());
+        assertThrows(UsageException.class, () -> check.maxDeliveries(-1));
+        assertThrows(UsageException.class, () -> check.jobs(0));
+    }
 }
