@@ -85,17 +85,6 @@ public final class Campaign {
         return this;
     }
 
-    /**
-     * Returns the kind of a find. The campaign keeps one find of each kind. Different bugs of a cluster often violate a
-     * property in the same way, so the kinds of fault count too if executions have a time limit. Such executions have
-     * only a few faults.
-     */
-    private String kindOf(Find find) {
-        boolean byFaults = options.run().limits().timed() && find.outcome() instanceof Outcome.Violated violated
-                && violated.violation().kind().isEmpty();
-        return byFaults ? find.shape() + " " + FindCauses.faults(find.schedule()) : find.shape();
-    }
-
     boolean isCovering() {
         return covering;
     }
@@ -173,7 +162,7 @@ public final class Campaign {
 
     private void keep(Find find) {
         synchronized (finds) {
-            finds.merge(kindOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
+            finds.merge(options.kindOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
         }
     }
 

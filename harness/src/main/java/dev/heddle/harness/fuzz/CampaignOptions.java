@@ -3,6 +3,7 @@ package dev.heddle.harness.fuzz;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.Set;
 
@@ -28,5 +29,16 @@ public record CampaignOptions(
         boolean keepGoing) {
     public CampaignOptions {
         invariants = Set.copyOf(invariants);
+    }
+
+    /**
+     * Returns the kind of a find. The campaign keeps one find of each kind. Different bugs of a cluster often violate a
+     * property in the same way, so the kinds of fault count too if executions have a time limit. Such executions have
+     * only a few faults.
+     */
+    public String kindOf(Find find) {
+        boolean byFaults = run.limits().timed() && find.outcome() instanceof Outcome.Violated violated
+                && violated.violation().kind().isEmpty();
+        return byFaults ? find.shape() + " " + FindCauses.faults(find.schedule()) : find.shape();
     }
 }

@@ -25,6 +25,7 @@ import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.SearchJudge;
 import dev.heddle.runner.overview.CampaignFile;
 import dev.heddle.runner.process.Launch;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class FuzzCommand extends Subcommand {
             names = "--accept",
             paramLabel = "FILE",
             description = "A file with the causes of known finds, one on each line. The search only counts them.")
-    private Path accept;
+    private File accept;
 
     @Mixin
     private DistributionOptions distribution;
@@ -146,7 +147,7 @@ final class FuzzCommand extends Subcommand {
         try {
             return accept == null
                     ? Set.of()
-                    : Files.readAllLines(accept).stream().map(String::strip).collect(Collectors.toSet());
+                    : Files.readAllLines(accept.toPath()).stream().map(String::strip).collect(Collectors.toSet());
         } catch (IOException e) {
             throw new UsageException("--accept: cannot read " + accept + ": " + FileErrors.words(e), e);
         }

@@ -68,6 +68,24 @@ class MergeCommandTest {
     }
 
     @Test
+    void sharesMustAcceptTheSameCauses() throws IOException {
+        for (String share : List.of("1/2", "2/2")) {
+            Path causes = Files.writeString(folder.resolve("causes.txt"), "a cause of " + share);
+            run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", share, "--accept=" + causes);
+        }
+
+        assertRefused("--accept is 'causes.txt with the checksum ");
+    }
+
+    @Test
+    void sharesMayDifferInTheirOutput() {
+        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/2");
+        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "2/2", "--verbose");
+
+        assertEquals(10L, merge().json().get("executions"));
+    }
+
+    @Test
     void invalidInputIsRejected() throws IOException {
         Path shares = Files.createDirectories(folder.resolve("shares"));
         assertRefused("there is no result of 'fuzz --share' or 'test' in " + shares);

@@ -84,7 +84,7 @@ final class SharedQueue implements ExecutionQueue {
                 return;
             }
         }
-        String kind = find.shape().replaceAll("\\R", " ");
+        String kind = options.kindOf(find).replaceAll("\\R", " ");
         boolean isNew = finds.merge(kind, find.execution(), Math::min) == find.execution();
         if (isLast && (last == null || find.execution() < last.getValue())) {
             last = Map.entry(kind, find.execution());

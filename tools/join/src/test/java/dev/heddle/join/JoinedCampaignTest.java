@@ -8,15 +8,19 @@ import com.hazelcast.core.DistributedObject;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Extent;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
@@ -27,6 +31,7 @@ import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +88,8 @@ class JoinedCampaignTest {
     }
 
     private static CampaignOptions options(boolean keepGoing) {
-        return new CampaignOptions(null, Set.of(), null, null, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
+        RunOptions run = RunOptions.on(NetworkKind.FIFO).withLimits(Limits.ofTime(Duration.ofMinutes(1)));
+        return new CampaignOptions(null, Set.of(), run, null, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
     }
 
     private static Find find(long execution) {
@@ -135,6 +141,20 @@ class JoinedCampaignTest {
         List<SortedSet<Long>> all = results(options(false), Set.of(30_001L, 40_002L), Long.MAX_VALUE, Long.MAX_VALUE);
         assertEquals(30_001L, all.get(0).first());
         assertEquals(30_001L, all.get(1).first());
+    }
+
+    @Test
+    void findsOfOneShapeAfterDifferentFaultsAreBothShared() throws Exception {
+        JoinedCampaign member = join();
+        ExecutionQueue queue = member.queue(options(true));
+        Schedule crash = new Schedule(Header.of("x", 1, 1), List.of(Faults.VOCABULARY.parse("crash n1")));
+        for (long i = queue.next(); i >= 0; i = queue.next()) {
+            if (i == 5 || i == 15) {
+                queue.found(i == 5 ? find(i) : new Find(i, find(i).outcome(), crash), false);
+            }
+        }
+
+        assertEquals(Set.of(5L, 15L), work(member, options(true), Set.of(5L, 15L), Long.MAX_VALUE).call());
     }
 
     @Test

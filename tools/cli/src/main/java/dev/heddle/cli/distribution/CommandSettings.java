@@ -28,7 +28,7 @@ final class CommandSettings {
     /** The options that may differ between processes. */
     private static final Set<String> OWN = Set.of(
             "--join", "--bind", "--share", "--merged", "--out", "--jobs", "--json", "--quiet", "--debug",
-            "--no-minimize", "--classpath", "--help", "--version");
+            "--verbose", "--no-minimize", "--classpath", "--help", "--version");
 
     private CommandSettings() {}
 
@@ -50,6 +50,7 @@ final class CommandSettings {
         return path.getFileName().toString();
     }
 
+    /** Returns the value of an option. The type {@link File} marks an input, whose contents must be equal too. */
     private static String value(OptionSpec option) {
         return option.getValue() instanceof File file
                 ? file.getName() + " with the checksum " + checksum(file.toPath())
