@@ -30,9 +30,12 @@ public record Unchecked(List<String> clauses, boolean everything) {
      * application starts.
      */
     static Unchecked of(ResolvedTarget resolved, Tally tally, Set<String> accepted) {
+        long notStarted = tally.extent().count(ExecutionEnd.NOT_STARTED);
         if (tally.executions() == 0) {
             return new Unchecked(List.of("the search ended before its first execution; give it more time"), true);
-        } else if (tally.extent().count(ExecutionEnd.NOT_READY) == tally.executions()) {
+        } else if (notStarted == tally.executions()) {
+            return new Unchecked(List.of("a server never accepted clients; check its arguments and files"), true);
+        } else if (notStarted + tally.extent().count(ExecutionEnd.NOT_READY) == tally.executions()) {
             return new Unchecked(List.of("the condition of readyWhen never became true"), true);
         } else if (accepted.stream().mapToLong(cause -> tally.extent().causes().getOrDefault(cause, 0L)).sum()
                 == tally.executions()) {

@@ -207,7 +207,7 @@ public final class Coordinator implements AutoCloseable {
         /** Returns the reason why the execution has ended without a violation. */
         ExecutionEnd end() {
             if (!world.readiness().reached()) {
-                return ExecutionEnd.NOT_READY;
+                return system.hasStarted() ? ExecutionEnd.NOT_READY : ExecutionEnd.NOT_STARTED;
             } else if (stuck) {
                 return ExecutionEnd.STUCK;
             } else if (strategy.fair() || world.fairEnd().passed() && !deliveriesUsedUp()) {

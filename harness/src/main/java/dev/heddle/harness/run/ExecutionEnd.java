@@ -9,6 +9,7 @@ public enum ExecutionEnd {
     FAIR_END("completed a fair end"),
     IDLE("had nothing left to do"),
     STUCK("ended while a handler waited without a timeout"),
+    NOT_STARTED("had a server that never accepted clients"),
     NOT_READY("never became ready"),
     FIND("ended with a violation or an error");
 

@@ -38,7 +38,7 @@ record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Re
         ScheduleReplay replay = ScheduleReplay.lenient(schedule.events());
         Map<String, Long> undecided = Map.copyOf(coordinator.undecided());
         return run(schedule, replay, listener) instanceof Outcome.Passed && undecided.equals(coordinator.undecided())
-                && coordinator.end() != ExecutionEnd.NOT_READY && coordinator.end() != ExecutionEnd.DELIVERY_LIMIT
+                && coordinator.world().readiness().reached() && coordinator.end() != ExecutionEnd.DELIVERY_LIMIT
                 && replay.skipped().stream().map(number -> At.plain(schedule.events().get(number - 1)))
                         .allMatch(event -> !EventShape.external(event) || event.line().matches("(recover|heal) .*"));
     }

@@ -3,6 +3,7 @@ package dev.heddle.cases;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActorWithTimers;
+import dev.heddle.api.Program;
 import dev.heddle.api.Scenario;
 import java.time.Duration;
 
@@ -54,5 +55,17 @@ final class LateReady {
 
     Scenario timed() {
         return patient().runsFor(Duration.ofMinutes(2));
+    }
+
+    /** A server that never listens. */
+    public static final class DeafServer {
+        public static void main(String[] arguments) throws InterruptedException {
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    Scenario deafServer() {
+        Program server = Program.inJars(DeafServer.class.getName(), "target/test-classes");
+        return Scenario.processes(Scenario.server("s", server)).readyWhen(s -> true);
     }
 }

@@ -81,6 +81,14 @@ class ExecutionLengthTest {
     }
 
     @Test
+    void aServerThatNeverStartsIsNotBlamedOnReadyWhen() {
+        CliRun run = fuzz("deafServer", "--executions 1");
+
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains("checked nothing: a server never accepted clients"), run.err());
+    }
+
+    @Test
     void aScheduleCannotSendACommandBeforeTheSystemIsReady() throws IOException {
         Map<?, ?> json = fuzz("unanswered", "--executions 20 --json").json();
         Path minimized = Path.of((String) ((Map<?, ?>) json.get("minimized")).get("schedule"));
