@@ -17,6 +17,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
@@ -145,6 +147,8 @@ public final class HeddleEngine implements TestEngine {
                 left.removeAll(own);
                 if (!own.isEmpty()) {
                     reportMethod(method, own, listener);
+                } else if (searchesScenario(method)) {
+                    listener.executionSkipped(method, "simulations cannot be nested, so run it as a plain test");
                 } else if (required.contains(method.getDisplayName())) {
                     listener.executionStarted(method);
                     listener.executionFinished(method, TestExecutionResult.failed(new IllegalStateException(
@@ -158,6 +162,14 @@ public final class HeddleEngine implements TestEngine {
         } catch (CompletionException e) {
             listener.executionFinished(type, TestExecutionResult.failed(e.getCause()));
         }
+    }
+
+    private static boolean searchesScenario(TestDescriptor test) {
+        MethodSource source = OfClass.source(test);
+        // Not every engine names a method of Java, so the source cannot be asked for its method.
+        return AnnotationSupport
+                .findAnnotatedMethods(source.getJavaClass(), HeddleTest.class, HierarchyTraversalMode.TOP_DOWN).stream()
+                .anyMatch(method -> method.getName().equals(source.getMethodName()));
     }
 
     /** Reports a method with its invocations. In Spock, a method with invocations also has a result of its own. */

@@ -1,5 +1,6 @@
 package dev.heddle.junit;
 
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.TestVerdict;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sbt.testing.AnnotatedFingerprint;
 import sbt.testing.Event;
@@ -33,6 +35,8 @@ import sbt.testing.TestSelector;
  * name.
  */
 public final class SbtTests implements Framework {
+    /** The arguments by which ScalaTest, MUnit, JUnit and specs2 filter tests by their tags. */
+    private static final Pattern TAG_FILTER = Pattern.compile("-[nl]|--(in|ex)clude-(tags|categories).*|(in|ex)clude");
     /** Called by sbt. */
     public SbtTests() {}
 
@@ -56,6 +60,10 @@ public final class SbtTests implements Framework {
 
     @Override
     public Runner runner(String[] args, String[] remoteArgs, ClassLoader loader) {
+        Stream.of(args).filter(TAG_FILTER.asMatchPredicate()).findFirst().ifPresent(filter -> {
+            throw new UsageException("Heddle cannot filter tests by tags in sbt, but got '" + filter + "'; select"
+                    + " classes or tests by their names, and pass the filter only to its own framework");
+        });
         return new Run(args, remoteArgs, loader, new AtomicInteger(), new AtomicInteger());
     }
 

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.junit.HeddleTest;
 import dev.heddle.junit.SbtTests;
 import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
 import dev.heddle.runner.Share;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.suite.SuiteResults;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -227,6 +229,25 @@ class EntriesTest {
         assertEquals(Map.of("it passes", "SUCCESSFUL", "it races", "FAILED"), launch(InSentences.class));
     }
 
+    static class WithScenario {
+        @HeddleTest
+        void searches() {}
+
+        @Test
+        void passes() {}
+
+        @Test
+        @Tag("docker")
+        void isLeftOut() {}
+    }
+
+    @Test
+    @SetSystemProperty(key = "heddle.test", value = "true")
+    void theEngineSkipsTheSearchOfAScenarioDespiteAFilter() {
+        assertEquals(Map.of("passes", "SUCCESSFUL"), launch(WithScenario.class));
+        assertEquals(Map.of(), launch(DiscoverySelectors.selectMethod(WithScenario.class, "searches")));
+    }
+
     @Test
     void theAnnotationRunsTheSelectedTests() {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
@@ -264,6 +285,12 @@ class EntriesTest {
         assertEquals(Map.of("passes", Status.Success, "races", Status.Failure, "isRejected", Status.Success),
                 inSbt("passes", "races", "isRejected"));
         assertOnlyTheSelectedTestRanForReal();
+    }
+
+    @Test
+    void sbtRefusesAFilterByTag() {
+        assertThrows(UsageException.class, () -> inSbt("passes", "--exclude-tags=docker"));
+        assertThrows(UsageException.class, () -> inSbt("passes", "-l", "docker"));
     }
 
     @Test
