@@ -390,4 +390,25 @@ class WaitingTest {
             }
         }));
     }
+
+    /** Starts some threads, and returns the number of rounds after which a loop then pauses. */
+    private static int roundsUntilPause(int threads) {
+        for (int i = 0; i < threads; i++) {
+            new Thread(() -> {}).start();
+        }
+        int rounds = 0;
+        for (long start = System.nanoTime(); System.nanoTime() - start < 400_000;) {
+            rounds++;
+        }
+        return rounds;
+    }
+
+    @Test
+    void startingThreadsBringsTheNextPauseOfALoopCloser() {
+        assertEquals(List.of("sooner"), new Simulation(() -> {
+            // The first call lasts until the loop is detected.
+            int[] rounds = IntStream.of(0, 0, 250).map(WaitingTest::roundsUntilPause).toArray();
+            note(rounds[2] < 0.6 * rounds[1] ? "sooner" : rounds[2] + " rounds instead of " + rounds[1]);
+        }).stories(1));
+    }
 }
