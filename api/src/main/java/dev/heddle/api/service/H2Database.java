@@ -79,7 +79,8 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
                 statement.execute(dialect.translate(withScripts(schema)));
             }
         } catch (ReflectiveOperationException e) {
-            throw HookError.wrong("the scenario", "uses H2, which is not on the class path; add com.h2database:h2");
+            throw HookError.wrong(
+                    "the scenario", "uses H2, which is not on the class path; add com.h2database:h2:2.3.232");
         } catch (SQLException | NoSuchAlgorithmException e) {
             throw HookError.threw("the schema of " + url, e);
         }

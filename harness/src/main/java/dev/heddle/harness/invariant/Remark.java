@@ -20,6 +20,8 @@ public record Remark(Topic topic, String text) implements Comparable<Remark> {
         REFUSED,
         /** A plugin of the application that Heddle has replaced. */
         REPLACED,
+        /** A server that another product has replaced. Their differences can also cause a find. */
+        IMITATED,
         /** The name of a jar whose code has run without preemptions. */
         NOT_PREEMPTED,
         /** A data race that does not fail. */

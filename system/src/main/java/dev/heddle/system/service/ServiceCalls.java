@@ -106,7 +106,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
             return session.connection();
         }
         session.dialect().product().ifPresent(
-                product -> calls.jvm.port().remark(new Remark(Remark.Topic.REPLACED, product + " (by H2)")));
+                product -> calls.jvm.port().remark(new Remark(Remark.Topic.IMITATED, product + " (by H2)")));
         RemoteSession remote = new RemoteSession(session, calls, calls.jvm.port(), calls.timeouts);
         // The session ends in the background process, because an observer could not wake the threads that wait for the
         // session's locks.

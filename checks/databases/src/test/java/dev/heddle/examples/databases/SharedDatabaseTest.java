@@ -49,6 +49,14 @@ class SharedDatabaseTest {
     }
 
     @Test
+    void aFindSaysThatH2HasReplacedPostgres() {
+        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings().executions(1)
+                .check(() -> completing(1, connection -> {}).eventually("never", Duration.ofSeconds(1), s -> false)));
+
+        assertTrue(found.getMessage().contains("note: Heddle replaced PostgreSQL (by H2)"), found.getMessage());
+    }
+
+    @Test
     void waitsForARowUntilItsOwnerCommitsOrCrashes() {
         Heddle.settings().seed(1).executions(40).check(() -> contending("UPDATE stock SET amount = amount + 1"));
     }
