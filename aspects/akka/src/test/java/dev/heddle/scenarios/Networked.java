@@ -13,6 +13,7 @@ import akka.http.javadsl.model.ws.Message;
 import akka.http.javadsl.model.ws.TextMessage;
 import akka.http.javadsl.model.ws.WebSocketRequest;
 import akka.http.javadsl.server.Directives;
+import akka.http.javadsl.server.Route;
 import akka.http.javadsl.unmarshalling.Unmarshaller;
 import akka.persistence.AbstractPersistentActor;
 import akka.persistence.journal.Tagged;
@@ -34,6 +35,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Service;
 import dev.heddle.api.Setup;
 import dev.heddle.api.service.HttpService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +70,8 @@ final class Networked {
                     HttpService.of("http://rates", call -> new HttpAnswer(200, call.path() + " " + call.body())));
             case "route" -> callsService(routeService("http://rates", () -> Directives.entity(
                     Unmarshaller.entityToString(), body -> Directives.complete("routed " + body))));
+            case "busyRoute" -> Scenario.processes(1, Networked::postsItems)
+                    .uses(routeService("http://archive", Networked::archive));
             case "webSocket" -> Scenario.processes(2, Networked::usesWebSocket);
             case "queries" -> Scenario.processes(1, Networked::queries).config(JOURNAL);
             default -> throw new IllegalArgumentException("no such case");
@@ -112,6 +116,23 @@ final class Networked {
             fetch(system, HttpRequest.POST("http://rates/eur").withEntity("5"))
                     .whenComplete((text, failure) -> System.out.println(failure == null ? text : "failed"));
         }).uses(service);
+    }
+
+    private static void postsItems() {
+        ActorSystem system = ActorSystem.create();
+        for (int i = 0; i < 8; i++) {
+            fetch(system, HttpRequest.POST("http://archive/").withEntity("item"));
+        }
+    }
+
+    /** Returns a route that changes its state both at once and after a future has completed. */
+    private static Route archive() {
+        List<String> items = new ArrayList<>();
+        return Directives.post(() -> {
+            items.add("request");
+            return Directives.onSuccess(CompletableFuture.supplyAsync(() -> "item"),
+                    item -> Directives.complete("added " + items.add(item)));
+        });
     }
 
     private static void usesWebSocket(int node) throws InterruptedException {

@@ -41,18 +41,18 @@ public final class HttpEndpoint<S> implements HttpService<S> {
     public static <S extends Function<HttpCall, HttpAnswer>> HttpEndpoint<S> of(String url, Supplier<S> handler) {
         return new HttpEndpoint<>(url, handler, (own, request) -> {
             HttpCall call = new HttpCall(request.word(0), request.word(1), request.headers(), request.text());
-            HttpAnswer answer = Hooks.required("the service " + url, () -> answerAtomically(own, call));
+            HttpAnswer answer = Hooks.required("the service " + url, () -> own.apply(call));
             return CompletableFuture.completedFuture(
                     HttpMessage.of("HTTP/1.1 " + answer.status() + " ", Map.of(), answer.body()));
         });
     }
 
-    /** Runs a handler without preemption. It borrows a thread of the client, but belongs to another machine. */
-    private static HttpAnswer answerAtomically(Function<HttpCall, HttpAnswer> handler, HttpCall call) {
+    /** Runs code of a service without preemption. It borrows a thread of the client, but belongs to another machine. */
+    public static <T> T atomically(Supplier<T> code) {
         SimulatedThread thread = SimulatedThread.current();
         Runnable end = thread == null ? () -> {} : thread.withoutPreemption();
         try {
-            return handler.apply(call);
+            return code.get();
         } finally {
             end.run();
         }
@@ -108,7 +108,7 @@ public final class HttpEndpoint<S> implements HttpService<S> {
             String target = request.word(0) + " " + url.getHost() + request.word(1);
             boolean head = request.word(0).equals("HEAD");
             context.transmit(target)
-                    .thenCompose(arrived -> responses.apply(state, request))
+                    .thenCompose(arrived -> atomically(() -> responses.apply(state, request)))
                     .thenCompose(response -> context.transmit("HTTP " + response.word(1) + " for " + target)
                             .thenRun(() -> connection.writeAll(head ? response.head() : response.bytes())))
                     .whenComplete((sent, failure) -> {

@@ -5,14 +5,18 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
-import akka.stream.javadsl.Sink;
-import akka.stream.javadsl.Source;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.api.internal.http.HttpEndpoint;
 import dev.heddle.api.internal.http.HttpMessage;
 import java.net.URI;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import scala.concurrent.ExecutionContext;
 
 /** A runner for routes of Akka HTTP without a server. That library may be missing, so only this class links to it. */
 public final class Routes {
@@ -31,7 +35,7 @@ public final class Routes {
                     ? converted.withEntity(ContentTypes.parse(header.getValue()), request.body())
                     : converted.addHeader(HttpHeader.parse(header.getKey(), header.getValue()));
         }
-        return Source.single(converted).via(((Route) route).flow(system)).runWith(Sink.head(), system)
+        return run((Route) route, converted, system)
                 .thenCompose(response -> response.entity().toStrict(BODY_MILLIS, system).thenApply(entity -> {
                     Map<String, String> headers = HttpMessage.newHeaders();
                     response.getHeaders().forEach(header -> headers.put(header.name(), header.value()));
@@ -40,5 +44,19 @@ public final class Routes {
                     }
                     return new HttpMessage("HTTP/1.1 " + response.status(), headers, entity.getData().toArray());
                 }));
+    }
+
+    /** Begins a route on the calling thread. The parts that follow a future run later, and are not preempted either. */
+    private static CompletionStage<HttpResponse> run(Route route, HttpRequest request, ActorSystem system) {
+        Executor atomic = task -> system.dispatcher().execute(() -> HttpEndpoint.atomically(() -> {
+            task.run();
+            return null;
+        }));
+        try {
+            return Directives.withExecutionContext(ExecutionContext.fromExecutor(atomic), () -> route).handler(system)
+                    .apply(request);
+        } catch (Exception e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 }
