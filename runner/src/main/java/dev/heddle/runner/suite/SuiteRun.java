@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
@@ -72,6 +73,8 @@ public final class SuiteRun {
      * @throws UsageException if the class path is not usable
      */
     public List<TestVerdict> run(List<TestSelection> classes, int jobs, Verdicts receiver) {
+        // An invalid limit must end the run here, because it would later count as a failure of each class.
+        Watchdog.stepLimitNanos();
         control.onStop(() -> {
             stopNanos = WallClock.nanos();
             plain.kill();

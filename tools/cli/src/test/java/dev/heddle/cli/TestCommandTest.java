@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.runner.process.ExitCode;
 import java.io.File;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 class TestCommandTest {
     /** The jars of JUnit 5, without its launcher. */
@@ -54,6 +56,14 @@ class TestCommandTest {
         Files.copy(Path.of(schedule), Files.createDirectory(out.resolve("kept")).resolve("racy.schedule"));
         CliRun kept = test("OwnFutures", "--executions", "1", "--corpus", out.resolve("kept").toString());
         assertTrue(kept.out().startsWith("flaky: dev.heddle.cases.OwnFutures#racy fails in its saved"), kept.out());
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "soon")
+    void anInvalidLimitIsNoFailureOfATest() {
+        CliRun run = test("OwnFutures", "--executions", "1");
+
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
     }
 
     @Test
