@@ -69,9 +69,13 @@
     <test.tier>!long</test.tier>
     <!-- The profile "coverage" sets it. -->
     <test.agent/>
-    <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Tests run many classes for a
-         short time, so the optimizing compiler costs more than it gains, and classes and their code need much room. -->
-    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
+    <!-- Most tests run many classes for a short time, so the optimizing compiler costs more than it gains. A module
+         that runs the same code for a minute takes the second value. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.compiler.optimizing>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:-OmitStackTraceInFastThrow</test.compiler.optimizing>
+    <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Classes and their code need
+         much room. -->
+    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC ${test.compiler} -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
   </properties>
 
   <dependencyManagement>

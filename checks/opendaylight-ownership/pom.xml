@@ -14,6 +14,7 @@
   <!-- Never bundled, because OpenDaylight is under the Eclipse Public License. Tested like a user's project. -->
 
   <properties>
+    <test.compiler>${test.compiler.optimizing}</test.compiler>
     <test.tier>any() | none()</test.tier>
     <opendaylight.version>9.0.4</opendaylight.version>
   </properties>

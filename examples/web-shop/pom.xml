@@ -14,6 +14,7 @@
   <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
 
   <properties>
+    <test.compiler>${test.compiler.optimizing}</test.compiler>
     <pekko.version>1.1.5</pekko.version>
   </properties>
 
