@@ -256,4 +256,19 @@ class PowerLossTest {
             showNumber.run();
         }));
     }
+
+    @Test
+    void aClientWhoseAnswerIsLostWithThePowerAsksAgain() {
+        String story = new Simulation(2, () -> {
+            if (SimulatedProcess.current().node().index() == 0) {
+                new ServerSocket(9000);
+                Thread.sleep(300_000);
+            } else {
+                Thread.sleep(500);
+                new Socket("n1", 9000).close();
+                note("connected");
+            }
+        }).with("at 0.1s cut n1 -> n2", POWER_LOSS, "at 40s heal n1 -> n2", "at 50s recover n1").story();
+        assertEquals("connected", story);
+    }
 }

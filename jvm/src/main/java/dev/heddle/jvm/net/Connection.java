@@ -323,15 +323,17 @@ public final class Connection {
             onChange = () -> {};
             closed = true;
             if (peer != null && !peer.isOver()) {
-                // A sender whose bytes have filled the window keeps asking for room.
-                peer.retransmission.begin(unread >= WINDOW_BYTES ? Retransmission.DATA : peer.keepAlive.get());
+                // A client repeats its request until it is answered. A sender whose bytes have filled the window keeps
+                // asking for room.
+                peer.retransmission.begin(!peer.established ? Retransmission.CONNECT
+                        : unread >= WINDOW_BYTES ? Retransmission.DATA : peer.keepAlive.get());
             }
         }
     }
 
     /** Sends a segment to a machine that has lost power, which resets the connection once the machine is back. */
     void probe() {
-        if (peer == null) {
+        if (!established) {
             connect(listeners);
         } else {
             send(Segment.Kind.DATA, NO_DATA, () -> peer.receive(NO_DATA));

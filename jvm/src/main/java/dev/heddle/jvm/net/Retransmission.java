@@ -49,6 +49,9 @@ final class Retransmission {
         next = new EnvironmentTimer(connection.node(), "tcp-retransmission", dueNanos, () -> {
             if (connection.isOver()) {
                 return;
+            } else if (plan == CONNECT && connection.isEstablished()) {
+                plan = null;
+                begin(connection.keepAlive.get());
             } else if (!Segment.isOff(connection.peerNode)) {
                 plan = null;
                 connection.probe();
