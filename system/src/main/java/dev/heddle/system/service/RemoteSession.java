@@ -5,6 +5,7 @@ import dev.heddle.api.internal.SharedDatabases.SqlSession;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.service.SqlText.Effect;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -20,6 +21,7 @@ final class RemoteSession {
     /** The SQLSTATE of a broken connection. */
     private static final String CONNECTION_FAILURE = "08006";
     private static final String IN_FAILED_TRANSACTION = "25P02";
+    private static final String SERIALIZATION_FAILURE = "40001";
 
     /** A call of the embedded database. */
     interface SqlCall {
@@ -30,6 +32,7 @@ final class RemoteSession {
     final Port port;
     private final ServiceContext network;
     private final TransactionTimeouts timeouts;
+    private final SerializableTransactions serializable;
     private boolean inTransaction;
     private Instant transactionStart;
     private boolean hasSavepoint;
@@ -38,11 +41,13 @@ final class RemoteSession {
     /** The exception that has broken the connection, or null. */
     private SQLException failure;
 
-    RemoteSession(SqlSession server, ServiceContext network, Port port, TransactionTimeouts timeouts) {
+    RemoteSession(SqlSession server, ServiceContext network, TransactionTimeouts timeouts,
+            SerializableTransactions serializable) {
         this.server = server;
         this.network = network;
-        this.port = port;
         this.timeouts = timeouts;
+        this.serializable = serializable;
+        port = SimulatedProcess.current().jvm().port();
     }
 
     /** Sends a command to the database, runs it there, and waits until its result has reached the node. */
@@ -50,6 +55,10 @@ final class RemoteSession {
         String command = SqlText.summary(sql);
         await("sql " + command);
         Object result = perform(effect, () -> {
+            if (inTransaction && server.dialect().product().isPresent()
+                    && server.connection().getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE) {
+                serializable.add(this, sql);
+            }
             if (SqlText.readsClock(sql)) {
                 setVariable("transaction_start", inTransaction ? transactionStart : now());
                 setVariable("statement_start", now());
@@ -89,10 +98,15 @@ final class RemoteSession {
     Object perform(Effect effect, SqlCall call) throws Throwable {
         timeouts.enforce();
         beginUnlessAutoCommit();
-        if (effect == Effect.END) {
+        if (effect == Effect.COMMIT || effect == Effect.ROLLBACK) {
             if (abortCause != null) {
                 // PostgreSQL turns the commit of an aborted transaction into a rollback, without an error.
                 server.connection().rollback();
+            } else if (effect == Effect.COMMIT && !serializable.commit(this)) {
+                server.connection().rollback();
+                transactionEnded();
+                throw new SQLException("could not serialize access due to read/write dependencies among transactions",
+                        SERIALIZATION_FAILURE);
             }
             transactionEnded();
             return call.run();
@@ -149,6 +163,7 @@ final class RemoteSession {
         hasSavepoint = false;
         abortCause = null;
         timeouts.cancel(this);
+        serializable.forget(this);
     }
 
     private void await(String text) throws SQLException {

@@ -36,6 +36,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
     private final List<SqlServer> databases = new ArrayList<>();
     private final TransactionTimeouts timeouts;
+    private final SerializableTransactions serializable = new SerializableTransactions();
 
     public ServiceCalls(SimulatedJvm jvm) {
         this.jvm = jvm;
@@ -107,7 +108,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
         }
         session.dialect().product().ifPresent(
                 product -> calls.jvm.port().remark(new Remark(Remark.Topic.IMITATED, product + " (by H2)")));
-        RemoteSession remote = new RemoteSession(session, calls, calls.jvm.port(), calls.timeouts);
+        RemoteSession remote = new RemoteSession(session, calls, calls.timeouts, calls.serializable);
         // The session ends in the background process, because an observer could not wake the threads that wait for the
         // session's locks.
         calls.onCrash(() -> calls.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
@@ -156,6 +157,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
         started.clear();
         databases.clear();
         timeouts.clear();
+        serializable.clear();
         cleanups.clear();
     }
 }

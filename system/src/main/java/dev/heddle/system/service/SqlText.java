@@ -1,5 +1,6 @@
 package dev.heddle.system.service;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,8 @@ final class SqlText {
     private static final Pattern VERB = Pattern.compile("\\w+(?: \\w+(?=\\())?");
     private static final Pattern TABLE =
             Pattern.compile("\\b(from|into|update|table)\\s+(?:if (?:not )?exists )?([\\w.]+)");
+    private static final Pattern WRITTEN =
+            Pattern.compile("\\b(?:into|delete\\s+from|(?<!for |do |key )update)\\s+(?:\\w+\\.)?(\\w+)");
     private static final Pattern CLOCK = Pattern.compile("(?i)(transaction|statement)_timestamp\\(\\)");
     private static final Pattern RETURNING = Pattern.compile("\\breturning\\b");
     private static final Pattern CONTROL =
@@ -18,7 +21,7 @@ final class SqlText {
 
     /** The effect of a command on the open transaction. */
     enum Effect {
-        NONE, END, SAVEPOINT, BACK_TO_SAVEPOINT
+        NONE, COMMIT, ROLLBACK, SAVEPOINT, BACK_TO_SAVEPOINT
     }
 
     private SqlText() {}
@@ -30,8 +33,10 @@ final class SqlText {
             return Effect.NONE;
         } else if (control.group(1).equals("savepoint")) {
             return Effect.SAVEPOINT;
+        } else if (control.group(1).equals("commit")) {
+            return Effect.COMMIT;
         }
-        return control.group(2) == null ? Effect.END : Effect.BACK_TO_SAVEPOINT;
+        return control.group(2) == null ? Effect.ROLLBACK : Effect.BACK_TO_SAVEPOINT;
     }
 
     /** Returns true if a statement has a {@code RETURNING} clause. */
@@ -42,6 +47,16 @@ final class SqlText {
     /** Returns true if a statement may ask for its own time or that of its transaction. */
     static boolean readsClock(String sql) {
         return CLOCK.matcher(sql).find();
+    }
+
+    /** Returns the tables that a statement changes, without their schemas. */
+    static List<String> writtenTables(String sql) {
+        return WRITTEN.matcher(code(sql)).results().map(table -> table.group(1)).toList();
+    }
+
+    /** Returns the words of a statement, which include the tables that it reads. An insert does not read its table. */
+    static List<String> readNames(String sql) {
+        return List.of(code(sql).replaceAll("insert\\s+into\\s+[\\w.]+", "").split("\\W+"));
     }
 
     private static String code(String sql) {

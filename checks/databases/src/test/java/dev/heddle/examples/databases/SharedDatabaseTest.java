@@ -126,6 +126,26 @@ class SharedDatabaseTest {
     }
 
     @Test
+    void failsWriteSkewBetweenSerializableTransactions() {
+        Heddle.settings().seed(1).executions(1).check(() -> completing(1, first -> {
+            Connection second = limitedToThreeSeconds();
+            first.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+            second.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+            String ifEmpty = "INSERT INTO names SELECT '%s' WHERE NOT EXISTS (SELECT * FROM names)";
+            run(first, ifEmpty.formatted("a"));
+            run(second, ifEmpty.formatted("b"));
+            first.commit();
+            assertFails("40001", second, "COMMIT");
+
+            // If only one transaction reads what the other writes, they have a serial order.
+            assertEquals(0, run(second, ifEmpty.formatted("b")));
+            run(first, "INSERT INTO names VALUES ('c')");
+            first.commit();
+            second.commit();
+        }));
+    }
+
+    @Test
     void abortsATransactionAtAFailedStatement() {
         Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
             String insert = "INSERT INTO names VALUES ('a')";
