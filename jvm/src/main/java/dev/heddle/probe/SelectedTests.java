@@ -58,7 +58,7 @@ final class SelectedTests {
         return names;
     }
 
-    /** Returns true if a nested class may have been selected by its name, so that no filter has seen the other tests. */
+    /** Returns true if a nested class may have been selected by its name, which hides the others from filters. */
     private boolean areOfOneNestedClass(Set<String> tests) {
         return nestedPrefixes.stream().anyMatch(prefix -> tests.stream().allMatch(test -> test.startsWith(prefix)));
     }

@@ -140,7 +140,8 @@ public final class ScheduleFormat {
                             + VERSION + " and " + TIMED_VERSION);
         }
         throw new ScheduleException(
-                file, 1, "not a schedule: the first line must be '" + MAGIC + " " + VERSION + "'");
+                file, 1, "not a schedule: the first line must be '" + MAGIC + " " + VERSION + "' or '" + MAGIC + " "
+                        + TIMED_VERSION + "'");
     }
 
     private static List<String> lines(String text, String file) throws ScheduleException {

@@ -43,8 +43,9 @@ class CallbacksTest {
 
     @Test
     void onlyResultsThatGoToALibraryGetAPlaceAtTheirReturn() {
-        Classes classes = new Classes(CallbacksTest::read, name -> name.matches(".*/(Callable|Optional)") ? Scope.LIBRARY
-                : name.endsWith("CacheUser") ? Scope.APPLICATION : Scope.JDK);
+        Classes classes =
+                new Classes(CallbacksTest::read, name -> name.matches(".*/(Callable|Optional)") ? Scope.LIBRARY
+                        : name.endsWith("CacheUser") ? Scope.APPLICATION : Scope.JDK);
         byte[] rewritten =
                 new ClassRewriter(Agent.HANDLERS, classes).rewrite(read(Type.getInternalName(CacheUser.class)));
         assertEquals(List.of("call", "passedToLibrary"), Code.read(rewritten, 0).methods.stream()

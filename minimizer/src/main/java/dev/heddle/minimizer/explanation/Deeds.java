@@ -249,7 +249,7 @@ final class Deeds {
                 .filter(lost -> isOwn(lost) && !lost.equals(execution.event(step).delivery()))
                 .map(lost -> lost instanceof Deliver deliver ? deliver.message().words(Sentences::brief)
                         : lost instanceof Fire fire && isForgotten(fire, step) ? "the timer " + fire.timer()
-                        : execution.origin(lost).external() ? '"' + ((Run) lost).task() + '"' : null)
+                                : execution.origin(lost).external() ? '"' + ((Run) lost).task() + '"' : null)
                 .filter(Objects::nonNull).limit(2)
                 .forEach(lost -> deeds.add(plain(Kind.EVENT, "so " + lost + " is lost")));
         NodeChange node = execution.step(step).node();
@@ -263,7 +263,8 @@ final class Deeds {
     /** Returns true if the owner of a timer runs after a crash, but sets no timer any more. */
     private boolean isForgotten(Fire timer, int crash) {
         return execution.origin(timer).site().callee().matches(SETTING_TIMER)
-                && IntStream.range(crash + 1, execution.size()).mapToObj(execution::owner).anyMatch(timer.owner()::equals)
+                && IntStream.range(crash + 1, execution.size()).mapToObj(execution::owner)
+                        .anyMatch(timer.owner()::equals)
                 && execution.record().messages().stream().filter(later -> later.sent() > crash).map(Message::delivery)
                         .noneMatch(later -> later instanceof Fire && later.owner().equals(timer.owner())
                                 && execution.origin(later).site().callee().matches(SETTING_TIMER));

@@ -156,7 +156,8 @@ public final class Sentences {
         boolean own = EventShape.handover(event) != null && deeds.isOwn(EventShape.handover(event));
         if (onlyCarriesSql(step, done)) {
             return FAINT;
-        } else if (execution.isIntervention(step) || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
+        } else if (execution.isIntervention(step)
+                || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
             boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
         } else if (execution.isOfServer(step) || onlyPolls(step, done)) {

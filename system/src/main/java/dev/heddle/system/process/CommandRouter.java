@@ -122,7 +122,7 @@ final class CommandRouter {
         if (port.faultFree() && port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS) {
             throw HookError.wrong("the command " + command.arrived().text(), "needs " + receiver + ", but "
                     + process.node().name() + " has none after a minute; correct the command, or send it to other"
-                    + " nodes");
+                    + " nodes (an HTTP request has a path that begins with a slash)");
         }
         host.later("connection", RETRY_NANOS, () -> process.run(command.arrived().to(), () -> send(command, false)));
     }
