@@ -43,6 +43,8 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
     private final UrlDialect dialect;
     private final String schema;
     private @Nullable Connection connection;
+    private @Nullable Object schemaVersion;
+    private List<List<Object>> tableNames = List.of();
 
     private H2Database(String url, String schema) {
         this.url = url;
@@ -75,6 +77,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
             seedRandomNumbers();
             // H2 keeps a database in memory for as long as a connection to it is open.
             connection = server.open(url);
+            schemaVersion = null;
             try (Statement statement = connection.createStatement()) {
                 statement.execute(dialect.translate(withScripts(schema)));
             }
@@ -145,19 +148,34 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
     @Override
     public Map<String, List<List<Object>>> state() {
         Map<String, List<List<Object>>> tables = new TreeMap<>();
-        for (List<Object> table : rows("SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES"
-                + " WHERE TABLE_SCHEMA = CURRENT_SCHEMA")) {
+        for (List<Object> table : tableNames()) {
             tables.put(table.get(0).toString().toLowerCase(Locale.ROOT), rows("SELECT * FROM \"" + table.get(0) + '"'));
         }
         return tables;
+    }
+
+    /** Returns the names of the tables. That query is slow, so it runs only if the schema has changed. */
+    private List<List<Object>> tableNames() {
+        Object version = connection;
+        try {
+            for (String getter : List.of("getSession", "getDatabase", "getModificationMetaId")) {
+                version = version == null ? null : version.getClass().getMethod(getter).invoke(version);
+            }
+        } catch (ReflectiveOperationException otherRelease) {
+            version = null;
+        }
+        if (version == null || !version.equals(schemaVersion)) {
+            schemaVersion = version;
+            tableNames = rows("SELECT TABLE_NAME FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = CURRENT_SCHEMA");
+        }
+        return tableNames;
     }
 
     /**
      * Returns the committed rows that a query selects, for a property. Takes no virtual time.
      *
      * @param query SQL in the syntax of H2; the search ends if it fails
-     * @return one list of column values for
-     *     each row
+     * @return one list of column values for each row
      */
     public List<List<Object>> rows(String query) {
         if (connection == null) {
